@@ -21,14 +21,12 @@ from quorate.system.http_client import NoResponseError
 if TYPE_CHECKING:
     from quorate.sources.prometheus import Prometheus  # few runs need all that it loads
 
-# Find the playbook and the object for an alert, by its name and labels.
-#
-# Accepts the body of an Alertmanager webhook, the responses of Prometheus (/api/v1/alerts, /api/v1/rules, a query of ALERTS)
-# and of Alertmanager's API, and a single alert.
-
 
 def alerts_in(document: Any) -> list[Alert]:
-    """Return the firing alerts, in order. Raises TargetError if there are none."""
+    """Return the firing alerts, in order. Raises TargetError if there are none.
+
+    Accepts an Alertmanager webhook, responses of Alertmanager and Prometheus (alerts, rules, a query of ALERTS), and one alert.
+    """
     alerts = list(_walk(document))
     firing = [alert for alert, fires in alerts if fires]
     if firing:
@@ -172,8 +170,6 @@ def targets_of_alerts(
         tuple(targets.items()), namespace, not targets and namespace is None, tuple(dict.fromkeys(left_out))
     )
 
-
-# Ask Prometheus for firing alerts and abnormal metrics.
 
 WINDOW, STEP = 3 * HOUR, 5 * MINUTE
 """How far back metrics are read, to know what is usual, and the time between two values."""

@@ -1,10 +1,9 @@
 """The object of a diagnosis and the facts that follow from the evidence. Causes decide what they mean."""
 
-import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property, wraps
-from typing import Literal, TypeVar, cast
+from typing import TypeVar, cast
 
 from quorate.checks.scope import Scope
 from quorate.diagnose.logs.messages import Meaning, meaning_of
@@ -23,15 +22,15 @@ from quorate.diagnose.selection import services_selecting
 from quorate.diagnose.workload import Revision, desired_pods, made_from, pods_of, revisions_of
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, Budget, budgets_selecting
-from quorate.kube.claims import storage_class_name, waits_for_consumer
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.objects import (
     WORKLOADS,
+    annotations_of,
     field_at,
     generation_of,
+    has_condition,
     hash_label,
     labels_of,
-    metadata_of,
     name_of,
     namespace_of,
     spec_of,
@@ -39,8 +38,9 @@ from quorate.kube.objects import (
     uid_of,
     without,
 )
-from quorate.kube.pod import claim_names, condition, is_finished
+from quorate.kube.pod import claim_names, condition, is_finished, node_of
 from quorate.kube.regexes import lazy_regex
+from quorate.kube.stateful_sets import claim_name, partition_of, pod_name
 from quorate.kube.times import human_duration
 from quorate.model.application import Application
 from quorate.model.command import Command, Option, describe, get, logs
@@ -54,8 +54,6 @@ from quorate.model.logs.messages import log_of, messages_of
 from quorate.model.pod_state import PodState, Stage, as_failed, held_up_by_other, state_of
 from quorate.model.unknown_fields import UNNAMED_CONTAINER, is_from_text
 from quorate.model.wording import some, verb
-
-# The diagnosed object alone: its generation, revisions and update strategy.
 
 Result = TypeVar("Result")
 ASKED_FOR = "objects that were asked for"
@@ -182,38 +180,27 @@ class DiagnosedObject:
     @cached_property
     def update_hash(self) -> str:
         """The revision label of pods with the newest template; "" if it is not known yet."""
-        if self.kind == "StatefulSet":
-            return "" if self.unobserved else str(self.status.get("updateRevision") or "")
         if self.kind == "Deployment":
-            found = self.new_replica_set
-            return found.hash if found is not None else self._newest_hash
-        if self.kind == "DaemonSet" and self.revisions and not self.unobserved:
-            return self.revisions[-1].hash
-        return ""
-
-    @cached_property
-    def _newest_hash(self) -> str:
-        """The hash of a pod with the present template. Used if the ReplicaSets were not read."""
-        if self.revisions or self.unobserved:
+            return self._deployment_hash()
+        if self.unobserved:
             return ""
+        if self.kind == "StatefulSet":
+            return str(self.status.get("updateRevision") or "")
+        return self.revisions[-1].hash if self.revisions else ""
+
+    def _deployment_hash(self) -> str:
         template = self.spec.get("template") or {}
+        for revision in self.revisions:
+            if _without_hash(field_at(revision.obj, "spec", "template")) == _without_hash(template):
+                return revision.hash
+        if self.unobserved:
+            return ""
+        if self.revisions:
+            # A paused Deployment observes a changed template, but creates no ReplicaSet for it.
+            return "" if self.spec.get("paused") else self.revisions[-1].hash
         # In a table all pods look alike, and one that has ended may be of any revision.
         same = sorted((p for p in pods_of(self.evidence, self.obj) if made_from(p, template)), key=is_finished)
         return str(labels_of(same[0]).get("pod-template-hash") or "") if same else ""
-
-    @cached_property
-    def new_replica_set(self) -> Revision | None:
-        """The ReplicaSet with the Deployment's newest template; None if there is none."""
-        if self.kind != "Deployment":
-            return None
-        template = _without_hash(self.spec.get("template") or {})
-        same = [r for r in self.revisions if _without_hash(r.obj["spec"].get("template") or {}) == template]
-        if same:
-            return same[0]
-        # A paused Deployment observes a changed template, but creates no ReplicaSet for it.
-        if self.unobserved or self.spec.get("paused") or not self.revisions:
-            return None
-        return self.revisions[-1]
 
     def hash_of(self, pod: PodState) -> str:
         return str(labels_of(pod.pod).get(hash_label(self.kind)) or "")
@@ -224,8 +211,7 @@ class DiagnosedObject:
     @cached_property
     def condition_failed(self) -> Obj | None:
         """The Failed condition of a Job; None if it has not failed."""
-        found = condition(self.obj, "Failed") if self.kind == "Job" else None
-        return found if found is not None and found.get("status") == "True" else None
+        return condition(self.obj, "Failed") if self.kind == "Job" and has_condition(self.obj, "Failed") else None
 
     @cached_property
     def strategy(self) -> str:
@@ -234,8 +220,7 @@ class DiagnosedObject:
 
     @cached_property
     def partition(self) -> int:
-        rolling = field_at(self.spec, "updateStrategy", "rollingUpdate")
-        return int(rolling.get("partition") or 0)
+        return partition_of({"spec": self.spec})
 
     @property
     def has_pods(self) -> bool:
@@ -244,9 +229,11 @@ class DiagnosedObject:
 
     def held_back(self, pod: PodState) -> bool:
         """Whether the partition keeps the pod from being updated. It counts replicas from the first ordinal."""
-        if self.kind != "StatefulSet" or self.strategy != "RollingUpdate":
-            return False
-        return pod.ordinal - self.start < self.partition
+        return (
+            self.kind == "StatefulSet"
+            and self.strategy == "RollingUpdate"
+            and pod.ordinal - self.start < self.partition
+        )
 
     @property
     def ordered(self) -> bool:
@@ -259,76 +246,54 @@ class DiagnosedObject:
 
 def _without_hash(template: Obj) -> Obj:
     """Return the template without the label that the Deployment controller adds."""
-    meta = metadata_of(template)
-    labels = without(meta.get("labels") or {}, "pod-template-hash")
-    annotations = meta.get("annotations") or {}
-    return {"labels": labels, "annotations": annotations, "spec": template.get("spec")}
+    labels = without(labels_of(template), "pod-template-hash")
+    return {"labels": labels, "annotations": annotations_of(template), "spec": template.get("spec")}
 
 
-# Objects that a controller could not create, from its events and conditions.
-
-_POD_OF_SET = lazy_regex(r"(?i)^create Pod (\S+) in StatefulSet \S+ failed error: (.*)", re.S)
-_CLAIM_OF_SET = lazy_regex(r"(?i)^create Claim (\S+) (?:for )?Pod \S+ in StatefulSet \S+ failed error: (.*)", re.S)
-_JOB = lazy_regex(r"^Error creating job: (.*)", re.S)
-_REPLICA_SET = lazy_regex(r'^Failed to create new replica set "?([^":]+)"?: (.*)', re.S)
+_NOT_CREATED = {
+    "pod": lazy_regex(r"(?is)^create Pod (\S+) in StatefulSet \S+ failed error: (.*)"),
+    "claim": lazy_regex(r"(?is)^create Claim (\S+) (?:for )?Pod \S+ in StatefulSet \S+ failed error: (.*)"),
+    "job": lazy_regex(r"(?s)^Error creating job: ()(.*)"),
+    "replicaset": lazy_regex(r'(?s)^Failed to create new replica set "?([^":]+)"?: (.*)'),
+}
+"""How controllers say what they could not create: its name, and why."""
 
 
 @dataclass(frozen=True, slots=True)
 class CreationFailure:
     """A `what` that could not be created, with the message of the API server. `last` is None for a condition."""
 
-    what: Literal["pod", "claim", "replicaset", "job"]
+    what: str
     name: str
     message: str
     where: str
     first: Instant | None
     last: Instant | None = None
-    count: int = 1
 
 
-def creation_failures_of(case: "Case") -> list[CreationFailure]:
-    found = [*_conditions(case), *(r for t in case.events if (r := _event(t)) is not None)]
-    out = [r for r in found if _matters(case, r)]
-    return sorted(out, key=lambda r: (r.last is not None, r.last or 0), reverse=True)
+def _failure(reason: str, text: str, where: str, first: Instant | None, last: Instant | None = None) -> CreationFailure:
+    text = text.removeprefix("(combined from similar events): ")
+    for what, pattern in _NOT_CREATED.items():
+        if match := pattern.match(text):
+            return CreationFailure(what, match[1], match[2], where, first, last)
+    what = "pod" if reason == "FailedCreate" else "replicaset"
+    return CreationFailure(what, "", text.removeprefix("Error creating: "), where, first, last)
 
 
-def _event(event: Event) -> CreationFailure | None:
-    what: Literal["pod", "claim", "replicaset", "job"] = "pod"
-    name, message = "", event.message.removeprefix("(combined from similar events): ")
-    if event.reason == "ReplicaSetCreateError":
-        what, (name, message) = "replicaset", _replica_set_in(event.message)
-    elif event.reason != "FailedCreate":
-        return None
-    elif match := _POD_OF_SET.match(message):
-        name, message = match[1], match[2]
-    elif match := _CLAIM_OF_SET.match(message):
-        what, name, message = "claim", match[1], match[2]
-    elif match := _JOB.match(message):
-        what, message = "job", match[1]
-    else:
-        message = message.removeprefix("Error creating: ")
-    return CreationFailure(what, name, message, f"event on {event.regarding}", event.first, event.last, event.count)
-
-
-def _replica_set_in(message: str) -> tuple[str, str]:
-    match = _REPLICA_SET.match(message)
-    return (match[1], match[2]) if match else ("", message)
-
-
-def _conditions(case: "Case") -> list[CreationFailure]:
-    out = []
-    holders = [case.obj, *(r.obj for r in case.revisions)] if case.kind == "Deployment" else [case.obj]
-    for obj in holders:
-        failure = condition(obj, "ReplicaFailure")
-        if failure is not None and failure.get("status") == "True" and failure.get("reason") == "FailedCreate":
-            where = f"{obj['kind'] if obj.get('kind') else 'ReplicaSet'}/{name_of(obj)} condition ReplicaFailure"
-            out.append(CreationFailure("pod", "", failure.get("message") or "", where, transition_at(failure)))
-    progressing = condition(case.obj, "Progressing")
-    if progressing is not None and progressing.get("reason") == "ReplicaSetCreateError":
-        name, message = _replica_set_in(progressing.get("message") or "")
+def _failures(case: "Case") -> Iterator[CreationFailure]:
+    replica_sets = [r.obj for r in case.revisions if case.kind == "Deployment"]
+    for obj in (case.obj, *replica_sets):
+        found = condition(obj, "ReplicaFailure") or {}
+        if found.get("status") == "True" and found.get("reason") == "FailedCreate":
+            where = f"{obj.get('kind') or 'ReplicaSet'}/{name_of(obj)} condition ReplicaFailure"
+            yield CreationFailure("pod", "", found.get("message") or "", where, transition_at(found))
+    found = condition(case.obj, "Progressing") or {}
+    if found.get("reason") == "ReplicaSetCreateError":
         where = f"{case.label} condition Progressing"
-        out.append(CreationFailure("replicaset", name, message, where, transition_at(progressing)))
-    return out
+        yield _failure(found["reason"], found.get("message") or "", where, transition_at(found))
+    for event in case.events:
+        if event.reason in ("FailedCreate", "ReplicaSetCreateError"):
+            yield _failure(event.reason, event.message, f"event on {event.regarding}", event.first, event.last)
 
 
 def _matters(case: "Case", refusal: CreationFailure) -> bool:
@@ -340,13 +305,11 @@ def _matters(case: "Case", refusal: CreationFailure) -> bool:
         return (refusal.last or 0) >= max((at for at in made if at is not None), default=0)
     if refusal.what == "claim":
         return case.claim_named(refusal.name) is None
+    if not case.pods_read and _may_be_missing(case, refusal.name):
+        return True
     if case.kind == "StatefulSet" and refusal.name:
-        return refusal.name in case.missing or (not case.pods_read and _may_be_missing(case, refusal.name))
-    return (
-        case.missing_count > 0
-        or (not case.pods_read and _may_be_missing(case, refusal.name))
-        or (case.kind == "Job" and not case.pods)
-    )
+        return refusal.name in case.missing
+    return case.missing_count > 0 or (case.kind == "Job" and not case.pods)
 
 
 def _may_be_missing(case: "Case", pod: str) -> bool:
@@ -397,13 +360,9 @@ class Case(DiagnosedObject):
     @cached_property
     def unreachable_nodes(self) -> frozenset[str]:
         """Nodes whose kubelet has stopped reporting, and missing nodes that pods are still bound to."""
-        out = set(node_states(self.evidence).unreachable)
-        if self.evidence.was_read("nodes") and self.evidence.list("nodes"):
-            for pod in pods_of(self.evidence, self.obj):
-                name = pod["spec"].get("nodeName")
-                if name and self.evidence.get("nodes", "", name) is None:
-                    out.add(name)
-        return frozenset(out)
+        listed = self.all_nodes if self.evidence.was_read("nodes") else ()
+        names = (node_of(pod) for pod in pods_of(self.evidence, self.obj) if listed)
+        return frozenset({*node_states(self.evidence).unreachable, *(n for n in names if n and not self.node_named(n))})
 
     @cached_property
     def ready_nodes(self) -> frozenset[str]:
@@ -428,11 +387,8 @@ class Case(DiagnosedObject):
     @cached_property
     def outdated(self) -> list[PodState]:
         """Pods that do not run the newest template."""
-        if not self.update_hash:
-            return []
-        return [
-            p for p in self.pods if self.hash_of(p) and not self.updated(p) and p.stage not in ("terminating", "failed")
-        ]
+        active = (p for p in self.pods if p.stage not in ("terminating", "failed"))
+        return [p for p in active if self.update_hash and self.hash_of(p) not in ("", self.update_hash)]
 
     @cached_property
     def desired(self) -> int:
@@ -441,9 +397,7 @@ class Case(DiagnosedObject):
     @cached_property
     def pods_read(self) -> bool:
         """Whether the pods were read, so that a pod which is not among them does not exist."""
-        return (
-            self.kind == "Pod" or self.evidence.was_read("pods", self.namespace) or 0 < self.desired <= len(self.pods)
-        )
+        return self.kind == "Pod" or self.was_read("pods") or 0 < self.desired <= len(self.pods)
 
     @cached_property
     def ready(self) -> int:
@@ -478,9 +432,7 @@ class Case(DiagnosedObject):
 
     def was_replaced(self, pod: PodState) -> bool:
         """Whether a failed pod has been replaced by a healthy one, so that its failure no longer matters."""
-        if pod.stage != "failed":
-            return False
-        if self.kind == "Pod":
+        if pod.stage != "failed" or self.kind == "Pod":
             return False
         if self.kind == "Job":
             continues = self.in_stage("ready", "succeeded") and len(self.in_stage("failed")) < 2
@@ -493,7 +445,7 @@ class Case(DiagnosedObject):
         if self.kind != "StatefulSet" or not self.pods_read:
             return []
         existing = {p.name for p in self.pods}
-        names = (f"{self.name}-{self.start + i}" for i in range(self.desired))
+        names = (pod_name(self.name, self.start + i) for i in range(self.desired))
         return [n for n in names if n not in existing]
 
     @cached_property
@@ -507,24 +459,13 @@ class Case(DiagnosedObject):
         if self.kind == "StatefulSet":
             return len(self.missing)
         active = [p for p in self.pods if p.stage not in ("terminating", "failed", "succeeded")]
-        if self.kind == "Deployment":
-            out = 0
-            for revision in self.revisions:
-                count = sum(1 for p in active if self.hash_of(p) == revision.hash)
-                out += max(0, int(revision.obj["spec"].get("replicas") or 0) - count)
-            return out if self.revisions else max(0, self.desired - len(active))
-        if self.kind in ("ReplicaSet", "DaemonSet", "ReplicationController"):
+        if self.kind == "Deployment" and self.revisions:
+            hashes = [self.hash_of(p) for p in active]
+            return sum(max(0, int(r.obj["spec"].get("replicas") or 0) - hashes.count(r.hash)) for r in self.revisions)
+        if self.kind in LONG_RUNNING_KINDS:
             return max(0, self.desired - len(active))
-        if self.kind == "Job":
-            return max(0, self.desired - len(self.pods)) if not self.status.get("completionTime") else 0
-        return 0
-
-    @cached_property
-    def blocking_pod(self) -> PodState | None:
-        """The pod that must become ready before an ordered StatefulSet creates the next one; None if there is none."""
-        if not self.ordered:
-            return None
-        return next((p for p in self.pods if not p.is_healthy and p.ordinal < self.start + self.desired), None)
+        is_open_job = self.kind == "Job" and not self.status.get("completionTime")
+        return max(0, self.desired - len(self.pods)) if is_open_job else 0
 
     @property
     def waits_for_earlier_pod(self) -> bool:
@@ -532,9 +473,7 @@ class Case(DiagnosedObject):
         if not self.ordered or not self.missing:
             return False
         first = int(self.missing[0].rpartition("-")[2])
-        if self.blocking_pod is not None and self.blocking_pod.ordinal < first:
-            return True
-        return any(p.ordinal < first and self.is_becoming_available(p) for p in self.pods)
+        return any(not p.is_healthy or self.is_becoming_available(p) for p in self.pods if p.ordinal < first)
 
     @cached_property
     def min_ready(self) -> Duration:
@@ -546,23 +485,20 @@ class Case(DiagnosedObject):
         return pod.stage == "ready" and pod.since is not None and self.now - pod.since < self.min_ready
 
     @cached_property
-    def usual_start(self) -> Duration | None:
-        """The median time from creation to ready of its ready pods; None if there are none."""
+    def _usual_start(self) -> Duration | None:
         return median_start(self.in_stage("ready"))
 
     def startup_limit(self, pod: PodState) -> Duration:
         """Return how long the pod may stay unready before that counts as a problem."""
-        usual = self.usual_start
+        usual = self._usual_start
         if pod.was_ready and not _is_too_soon(pod, usual):
             return UNREADY_TOLERANCE
-        probes = 0
-        for container in pod.containers:
-            startup, ready = container.get("startupProbe"), container.get("readinessProbe")
-            probes = max(
-                probes, time_to_failure(startup) + (int((ready or {}).get("initialDelaySeconds") or 0)) * SECOND
-            )
-        min_ = MINUTE if usual is None else max(30 * SECOND, min(3 * usual, LONGEST_START))
-        return max(min_, probes)
+        probes = (
+            time_to_failure(c.get("startupProbe"))
+            + int(field_at(c, "readinessProbe").get("initialDelaySeconds") or 0) * SECOND
+            for c in pod.containers
+        )
+        return max([MINUTE if usual is None else max(30 * SECOND, min(3 * usual, LONGEST_START)), *probes])
 
     def is_late(self, pod: PodState) -> bool:
         """Whether the pod has been in its stage for longer than its start may take."""
@@ -581,22 +517,12 @@ class Case(DiagnosedObject):
             return [self.obj]
         names = {n for p in self.pods for n in claim_names(p.pod)}
         for template in self.spec.get("volumeClaimTemplates") or ():
-            for i in range(self.desired):
-                names.add(f"{name_of(template)}-{self.name}-{self.start + i}")
-        found = (self.evidence.get("persistentvolumeclaims", self.namespace, n) for n in sorted(names))
-        return [c for c in found if c is not None]
+            names.update(claim_name(name_of(template), self.name, self.start + i) for i in range(self.desired))
+        return list(filter(None, map(self.claim_named, sorted(names))))
 
     @cached_property
     def pending_claims(self) -> list[Obj]:
         return [c for c in self.claims if status_of(c).get("phase", "Pending") == "Pending"]
-
-    @cached_property
-    def is_unused_claim(self) -> bool:
-        """Whether the object is a PVC that is bound only when a pod uses it (WaitForFirstConsumer), and no pod does."""
-        if self.kind != "PersistentVolumeClaim" or self.pods:
-            return False
-        found = self.class_named(storage_class_name(self.obj))
-        return waits_for_consumer(found) or bool(self.events_of(self.obj, "WaitForFirstConsumer"))
 
     def class_named(self, name: str) -> Obj | None:
         return self.evidence.get("storageclasses.storage.k8s.io", "", name) if name else None
@@ -628,7 +554,8 @@ class Case(DiagnosedObject):
     @cached_property
     def creation_failures(self) -> list[CreationFailure]:
         """Failures to create pods, PVCs or revisions that still matter, latest first."""
-        return creation_failures_of(self)
+        found = (f for f in _failures(self) if _matters(self, f))
+        return sorted(found, key=lambda f: (f.last is not None, f.last or 0), reverse=True)
 
     @cached_property
     def spec_writes(self) -> list[ManagedFieldsEntry]:
@@ -721,9 +648,9 @@ class Case(DiagnosedObject):
     @cached_property
     def budgets(self) -> list[Budget]:
         """PodDisruptionBudgets that select its pods."""
-        if self.kind not in WORKLOADS and self.kind != "Pod":
+        if not self.has_pods:
             return []
-        found = budgets_selecting(self.evidence.list(BUDGETS, self.namespace), self.pod_labels)
+        found = budgets_selecting(self.listed(BUDGETS), self.pod_labels)
         return [Budget(obj, self.desired, self.ready) for obj in found]
 
     @cached_property

@@ -17,6 +17,7 @@ from quorate.diagnose.symptoms import (
     SYMPTOMS,
     Symptom,
     blast_radius_of,
+    earliest,
     next_steps,
     onset_of,
     symptoms_of,
@@ -55,7 +56,7 @@ def diagnose_case(case: Case, book: Playbook | None = None, books: Sequence[Play
         findings = _with_update(case, findings)
     onset = onset_of(case, symptoms)
     if onset is None and verdict == "problem":
-        onset = min((f.since for f in findings if f.since is not None and f.severity == "problem"), default=None)
+        onset = earliest(f.since for f in findings if f.severity == "problem")
     playbook_run, timeline = None, []
     if verdict != "healthy" or book is not None:
         book = book or choose_playbook(_playbook_symptoms(case, symptoms, findings), case.kind, books)
@@ -97,11 +98,8 @@ def _with_shown_names(value: T, evidence: Evidence) -> T:
     elif isinstance(value, tuple):
         shown = tuple(_with_shown_names(item, evidence) for item in value)
     elif isinstance(value, Fix):
-        shown = replace(
-            value,
-            title=with_shown_names(value.title, evidence.objects),
-            risk=with_shown_names(value.risk, evidence.objects),
-        )
+        title, risk = _with_shown_names((value.title, value.risk), evidence)
+        shown = replace(value, title=title, risk=risk)
     elif is_dataclass(shown) and not isinstance(shown, type):
         texts = {
             f.name: _with_shown_names(getattr(shown, f.name), evidence) for f in fields(shown) if f.name not in _KEYS
@@ -152,7 +150,7 @@ DNS_CAUSES = ("headless-service-missing", "service-not-headless", "service-selec
 
 
 def _playbook_symptoms(case: Case, symptoms: list[Symptom], findings: list[Hypothesis]) -> list[str]:
-    present = {s.id for s in symptoms} | {p.stage for p in case.pods if not p.is_healthy}
+    present = {s.id for s in symptoms} | {p.stage for p in case.unhealthy_pods}
     first = next((f for f in findings if f.severity == "problem"), None)
     if first is not None and first.cause in DNS_CAUSES:
         present.add("dns")
@@ -171,11 +169,8 @@ def _verdict(symptoms: list[Symptom], findings: list[Hypothesis]) -> Verdict:
 
 def _relevant(verdict: Verdict, findings: list[Hypothesis]) -> list[Hypothesis]:
     """Drop problems if the verdict is healthy or progressing, and progress if it is a problem."""
-    if verdict in ("healthy", "progressing"):
-        return [f for f in findings if f.severity != "problem"]
-    if verdict == "problem":
-        return [f for f in findings if f.severity != "progress"]
-    return findings
+    dropped = {"healthy": "problem", "progressing": "problem", "problem": "progress"}.get(verdict)
+    return [f for f in findings if f.severity != dropped]
 
 
 def _headline(case: Case, verdict: Verdict, symptoms: list[Symptom], findings: list[Hypothesis]) -> str:

@@ -11,12 +11,8 @@ def custom_resource(evidence: Evidence, word: str) -> tuple[str, str] | None:
     lower = word.lower()
     for definition in evidence.list(CRDS):
         names, group = definition["spec"].get("names") or {}, definition["spec"].get("group")
-        if lower in (
-            *(names.get("shortNames") or ()),
-            names.get("plural"),
-            names.get("singular"),
-            f"{names.get('plural')}.{group}",
-        ):
+        plural = names.get("plural")
+        if lower in (*(names.get("shortNames") or ()), plural, names.get("singular"), f"{plural}.{group}"):
             lower = str(names.get("kind")).lower()
     for resource in custom_resources(evidence):
         kind = str(evidence.list(resource)[0]["kind"])

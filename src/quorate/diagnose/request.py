@@ -24,15 +24,12 @@ from quorate.model.status.answers import Answers
 from quorate.model.target import Target, TargetError
 from quorate.software.log_phrases import Phrase
 
-# The objects beside a workload that can be wrong while its pods are healthy: its Services and autoscalers, and the servers that it
-# calls.
-
 MAX_CALLERS = 5
 """More callers say the same."""
 
 
 def neighbours_of(case: Case) -> list[Case]:
-    """Return them as far as they were read. A question about a workload includes whether it serves its clients."""
+    """Return what can be wrong while the pods of a workload are healthy: its Services, autoscalers and servers."""
     if case.kind not in WORKLOADS or not case.desired:
         return []
     scalers = [s for s in case.listed(AUTOSCALERS) if target_of(s) == (case.kind, case.name)]
@@ -175,14 +172,10 @@ def _beside(cases: list[Case], request: DiagnosisRequest) -> list[Diagnosis]:
     found = (diagnose_case(other, None, request.books) for uid, other in others.items() if uid not in known)
     problems = [d for d in found if d.verdict == "problem"]
     for case in cases if not problems else ():
-        callers = (
-            diagnose_case(c, None, request.books) for c in complaining_callers_of(case) if uid_of(c.obj) not in known
-        )
-        problems += [
-            d
-            for d in callers
-            if d.verdict == "problem" and d.first is not None and d.first.objects[:1] == (case.label,)
-        ]
+        for caller in (c for c in complaining_callers_of(case) if uid_of(c.obj) not in known):
+            its = diagnose_case(caller, None, request.books)
+            if its.verdict == "problem" and its.first is not None and its.first.objects[:1] == (case.label,):
+                problems.append(its)
     return problems
 
 

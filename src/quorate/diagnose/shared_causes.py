@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from quorate.diagnose.advice.following import safe
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.symptoms import earliest
 from quorate.kube.clock import HOUR
 from quorate.kube.pod import claim_names
 from quorate.kube.regexes import lazy_regex
@@ -191,7 +192,7 @@ def _merged(evidence: Evidence, diagnoses: Sequence[Diagnosis]) -> SharedCause:
     shared = replace(
         first,
         objects=(by.label,) if by is not None else tuple(o for o in first.objects if o in common),
-        since=min((f.since for f in findings if f.since is not None), default=None),
+        since=earliest(f.since for f in findings),
         advice=safe(evidence, replace(first.advice, steps=tuple(commands), remedies=())),
     )
     return SharedCause(shared.objects, shared, tuple(_dependent(evidence, d) for d in diagnoses))
@@ -222,7 +223,7 @@ def _shared(evidence: Evidence, objects: set[str], diagnoses: list[Diagnosis]) -
         evidence_against=(),
         missing=(),
         objects=tuple(sorted(objects)),
-        since=min((f.since for f in findings if f.since is not None), default=None),
+        since=earliest(f.since for f in findings),
         advice=replace(findings[0].advice, steps=tuple(commands), remedies=()),
     )
     dependents = (_dependent(evidence, d) for d in sorted(diagnoses, key=urgency))

@@ -1,5 +1,6 @@
 """What is wrong, since when and how far it reaches, without the cause; and what to read next."""
 
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from quorate.diagnose.case import Case, clause, names
@@ -7,9 +8,10 @@ from quorate.diagnose.hypothesis import BlastRadius
 from quorate.diagnose.members import problems_of
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ALONE
-from quorate.kube.claims import reclaim_policy, volume_name
+from quorate.kube import Obj
+from quorate.kube.claims import reclaim_policy, storage_class_name, volume_name, waits_for_consumer
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.objects import WORKLOADS, has_condition, name_of, status_of
+from quorate.kube.objects import WORKLOADS, conditions_of, has_condition, name_of, status_of
 from quorate.kube.pod import condition, grace_period, is_ready, is_terminating
 from quorate.model.command import Command, get
 from quorate.model.events import PINGED, created_at, deleted_at, transition_at
@@ -28,8 +30,6 @@ from quorate.model.unknown_fields import (
     without_unknown_names,
 )
 from quorate.model.wording import verb
-
-# Symptoms: what is wrong, without the cause.
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,10 +89,9 @@ def symptoms_of(case: Case) -> list[Symptom]:
         message = f"generation is {case.generation}, observed is {case.observed}: its controller has not processed the newest spec"
         out.append(Symptom("unobserved", message, f"{case.label} status.observedGeneration", case.spec_changed_at))
     if case.missing_count:
-        names_ = f"{', '.join(case.missing[:3])}{' ...' if len(case.missing) > 3 else ''}" if case.missing else ""
-        message = f"{case.missing_count} of {case.desired} pods {verb(case.missing_count, 'does')} not exist" + (
-            f": {names_}" if names_ else ""
-        )
+        message = f"{case.missing_count} of {case.desired} pods {verb(case.missing_count, 'does')} not exist"
+        if case.missing:
+            message += f": {', '.join(case.missing[:3])}{' ...' if len(case.missing) > 3 else ''}"
         out.append(Symptom("missing", message, f"{case.label} spec.replicas"))
     if not case.pods_read and case.ready < case.desired:
         message = f"{case.ready} of {case.desired} are ready, and its pods were not read"
@@ -101,33 +100,33 @@ def symptoms_of(case: Case) -> list[Symptom]:
         out.append(
             Symptom("unready" if case.is_ready_known else "unseen", message, f"{case.label} status.readyReplicas")
         )
-    out += [*_unknown_state(case), *_without_details(case)]
+    for find in (_unknown_state, _without_details, _stages, _job, _rollout, _namespace, _pending_claims):
+        out += find(case)
+    return [*out, *_of_members(case, out)]
+
+
+def _stages(case: Case) -> Iterator[Symptom]:
     for stage, words in STAGE_WORDS.items():
-        pods = [p for p in case.pods if p.stage == stage]
+        pods = [p for p in case.pods if p.stage == stage and not case.was_replaced(p)]
         if stage == "terminating":
             pods = [p for p in pods if overdue(case, p) or case.ready < case.desired]
-        if stage == "failed":
-            pods = [p for p in pods if not case.was_replaced(p)]
         if pods:
-            auxiliary = "" if stage == "failed" else f"{verb(pods, 'is')} "
-            since = min((p.since for p in pods if p.since is not None), default=None)
-            out.append(
-                Symptom(
-                    "terminating" if stage == "terminating" else "unready",
-                    f"{names(pods)} {auxiliary}{words}",
-                    pods[0].label,
-                    since,
-                )
-            )
-    out += [*_job(case), *_rollout(case), *_namespace(case)]
+            message = f"{names(pods) if stage == 'failed' else clause(pods, 'is')} {words}"
+            since = earliest(p.since for p in pods)
+            yield Symptom(stage if stage == "terminating" else "unready", message, pods[0].label, since)
+
+
+def _pending_claims(case: Case) -> Iterator[Symptom]:
+    """A PVC that no pod uses counts only by itself, and not if it is bound only for a pod (WaitForFirstConsumer)."""
     for claim in case.pending_claims:
-        if case.pods_using(claim) or (case.kind == "PersistentVolumeClaim" and not case.is_unused_claim):
-            out.append(
-                Symptom(
-                    "claim-pending", f"PVC {name_of(claim)} is not bound", f"PersistentVolumeClaim/{name_of(claim)}"
-                )
-            )
-    return [*out, *_of_members(case, out)]
+        waits = waits_for_consumer(case.class_named(storage_class_name(claim)))
+        if case.pods_using(claim) or (claim is case.obj and not (waits or case.last_event("WaitForFirstConsumer"))):
+            name = name_of(claim)
+            yield Symptom("claim-pending", f"PVC {name} is not bound", f"PersistentVolumeClaim/{name}")
+
+
+def earliest(times: Iterable[Instant | None]) -> Instant | None:
+    return min((at for at in times if at is not None), default=None)
 
 
 def unread_evidence(case: Case) -> list[Symptom]:
@@ -162,20 +161,18 @@ def _unknown_state(case: Case) -> list[Symptom]:
     is_of_client = logged is not None and (logged.kind in OF_OBJECTS or logged.phrase.software == "kubectl")
     if is_of_client and is_unnamed(pods[0].name):
         return []  # A client or a controller said it: there is no pod to look at.
-    if not any(parse_lines(case.evidence.log(p.pod, UNNAMED_CONTAINER)) for p in pods):
-        read = f"the status of {names(pods)} was not read"
+    logs = [case.evidence.log(p.pod, UNNAMED_CONTAINER) for p in pods]
+    who = names(pods)
+    if not any(map(parse_lines, logs)):
+        read = f"the status of {who} was not read"
     elif logged is not None:
-        read = f"only the log of {names(pods)} was read"
-    elif harmless := next(
-        (m for p in pods if (m := harmless_meaning(case.evidence.log(p.pod, UNNAMED_CONTAINER)))), ""
-    ):
-        read = (
-            f"what looks like an error in the log of {names(pods)} is harmless: {harmless}. If something is still wrong"
-        )
+        read = f"only the log of {who} was read"
+    elif harmless := next(filter(None, map(harmless_meaning, logs)), ""):
+        read = f"what looks like an error in the log of {who} is harmless: {harmless}. If something is still wrong"
     else:
-        read = f"the log of {names(pods)} has no known error, and its status was not read"
+        read = f"the log of {who} has no known error, and its status was not read"
     command = without_unknown_names(get("pod", pods[0].name, n=case.namespace or "default", o="yaml"))
-    return [Symptom("unseen", readable(f"{read}: send the output of {command}"), f"{pods[0].label} status")]
+    return [Symptom("unseen", f"{read}: send the output of {command}", f"{pods[0].label} status")]
 
 
 def _without_details(case: Case) -> list[Symptom]:
@@ -192,38 +189,36 @@ def _without_details(case: Case) -> list[Symptom]:
     )
     if case.events_of(case.obj, PINGED):
         message = "does not answer ping, which is normal for a ClusterIP. If curl or nc cannot reach its port either"
-    return [Symptom("unseen", readable(f"{case.label} {message}: send the output of {command}"), case.label)]
+    return [Symptom("unseen", f"{case.label} {message}: send the output of {command}", case.label)]
 
 
-def _job(case: Case) -> list[Symptom]:
-    failed = case.condition_failed
-    if failed is None:
-        return []
-    message = f"it has failed: {failed.get('reason')}: {failed.get('message') or ''}".rstrip(": ")
-    return [Symptom("failed", message, f"{case.label} condition Failed", transition_at(failed))]
+def _job(case: Case) -> Iterator[Symptom]:
+    if failed := case.condition_failed:
+        message = f"it has failed: {_stated(failed)}"
+        yield Symptom("failed", message, f"{case.label} condition Failed", transition_at(failed))
 
 
-def _namespace(case: Case) -> list[Symptom]:
+def _stated(entry: Obj) -> str:
+    return f"{entry.get('reason')}: {entry.get('message') or ''}".rstrip(": ")
+
+
+def _namespace(case: Case) -> Iterator[Symptom]:
     """What keeps a namespace from being deleted, as its controller says."""
     since = deleted_at(case.obj)
-    if case.kind != "Namespace" or since is None or case.now - since < 2 * MINUTE:
-        return []
-    messages = [str(c.get("message")) for c in case.status.get("conditions") or () if c.get("status") == "True"]
-    return [
-        Symptom("terminating", f"it is being deleted: {m}", f"{case.label} status.conditions", since) for m in messages
-    ]
+    if case.kind == "Namespace" and since is not None and case.now - since >= 2 * MINUTE:
+        for message in (c.get("message") for c in conditions_of(case.obj) if c.get("status") == "True"):
+            yield Symptom("terminating", f"it is being deleted: {message}", f"{case.label} status.conditions", since)
 
 
-def _rollout(case: Case) -> list[Symptom]:
-    out = []
-    progressing = condition(case.obj, "Progressing")
-    if case.kind == "Deployment" and progressing is not None and progressing.get("status") == "False":
-        message = f"Progressing is False: {progressing.get('reason')}: {progressing.get('message') or ''}".rstrip(": ")
-        out.append(Symptom("deadline", message, f"{case.label} condition Progressing"))
+def _rollout(case: Case) -> Iterator[Symptom]:
+    progressing = condition(case.obj, "Progressing") or {}
+    if case.kind == "Deployment" and progressing.get("status") == "False":
+        yield Symptom(
+            "deadline", f"Progressing is False: {_stated(progressing)}", f"{case.label} condition Progressing"
+        )
     if case.outdated:
         message = f"{clause(case.outdated, 'runs')} an older revision than the newest"
-        out.append(Symptom("not-rolled-out", message, f"{case.label} status.updatedReplicas", case.spec_changed_at))
-    return out
+        yield Symptom("not-rolled-out", message, f"{case.label} status.updatedReplicas", case.spec_changed_at)
 
 
 def overdue(case: Case, pod: PodState) -> bool:
@@ -231,11 +226,11 @@ def overdue(case: Case, pod: PodState) -> bool:
     return pod.since is None or case.now - pod.since > grace_period(pod.pod) + 30_000_000
 
 
-# When the problem began. Playbook rules use this time, since an alert fires later by its `for` duration.
-
-
 def onset_of(case: Case, symptoms: list[Symptom]) -> Instant | None:
-    """Return the earliest time of the present symptoms; None if there are none or their times are not known."""
+    """Return the earliest time of the present symptoms; None if there are none or their times are not known.
+
+    Playbook rules use it, since an alert fires later by its `for` duration.
+    """
     if not symptoms:
         return None
     times = [s.since for s in symptoms] + [p.since for p in case.unhealthy_pods]
@@ -243,10 +238,7 @@ def onset_of(case: Case, symptoms: list[Symptom]) -> Instant | None:
     if has_condition(case.obj, "Progressing", "False"):
         # It has been failing since its last progress, not only since the deadline.
         times.append(transition_at(condition(case.obj, "Progressing")))
-    return min((at for at in times if at is not None), default=None)
-
-
-# The blast radius of a problem: replicas, quorum, PVCs at risk, Services without endpoints.
+    return earliest(times)
 
 
 def blast_radius_of(case: Case) -> BlastRadius:
@@ -295,31 +287,22 @@ def quorum_lost_at(case: Case) -> Instant | None:
     return known[spare] if len(known) == len(times) > spare else None
 
 
-def _claims_at_risk(case: Case) -> list[str]:
-    """Return PVCs that are lost or being deleted. With the reclaim policy Delete their data is deleted too."""
-    claims = []
+def _claims_at_risk(case: Case) -> Iterator[str]:
+    """Yield PVCs that are lost or being deleted. With the reclaim policy Delete their data is deleted too."""
     for claim in case.claims:
-        name = name_of(claim)
         if status_of(claim).get("phase") == "Lost":
-            claims.append(f"{name} (its volume is gone)")
+            yield f"{name_of(claim)} (its volume is gone)"
         elif is_terminating(claim):
-            volume = case.volume_named(volume_name(claim))
-            policy = reclaim_policy(volume or {"spec": {}})
-            is_retained = policy == "Retain"
-            claims.append(
-                f"{name} (being "
-                f"deleted{', its volume is kept' if is_retained else ', and its volume with it' if policy else ''})"
-            )
-    return claims
+            policy = reclaim_policy(case.volume_named(volume_name(claim)) or {"spec": {}})
+            fate = ", its volume is kept" if policy == "Retain" else ", and its volume with it" if policy else ""
+            yield f"{name_of(claim)} (being deleted{fate})"
 
 
 def _empty_services(case: Case) -> list[str]:
-    if case.ready or _between_crashes(case) or not case.is_ready_known:
+    if case.ready or _between_crashes(case) or not case.is_ready_known or not case.desired:
         return []
-    return [name_of(s) for s in case.services if not s["spec"].get("publishNotReadyAddresses")] if case.desired else []
+    return [name_of(s) for s in case.services if not s["spec"].get("publishNotReadyAddresses")]
 
-
-# What a diagnosis that found no cause has not read, and the commands that would show more.
 
 MAX_STEPS = 3
 
@@ -336,7 +319,7 @@ def next_steps(case: Case) -> tuple[Command, ...]:
             previous = bool(pod.restarts) and pod.running_since is None and pod.stage != "failed"
             steps.append(case.show_logs(pod.name, pod.container, previous=previous))
         steps.append(case.describe("pod", pod.name))
-    if case.ready and not pods and (case.has_pods):
+    if case.ready and not pods and case.has_pods:
         steps.append(case.show_logs(case.resource, all_containers=True, tail=100))
     steps += [case.describe("pvc", name_of(c)) for c in case.pending_claims[:1]]
     if not case.was_read("events"):

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from quorate.diagnose.graph import concerned_objects
-from quorate.diagnose.kind_names import custom_resource, custom_resources
+from quorate.diagnose.kind_names import CRDS, custom_resource, custom_resources
 from quorate.diagnose.network.calls import callers_of
 from quorate.diagnose.selection import unique
 from quorate.diagnose.unfinished_change import change_of_set
@@ -74,8 +74,7 @@ def identify(evidence: Evidence, target: Target) -> Target:
             replace(choice, name=target.name, namespace=o["metadata"].get("namespace"))
             for choice in choices
             for o in evidence.list(choice.resource)
-            if name_of(o) == target.name
-            and target.namespace in (None, o["metadata"].get("namespace", target.namespace))
+            if name_of(o) == target.name and _is_in(o, target.namespace)
         ]
         if len(found) > 1 and found[0].kind not in WORKLOADS:
             # A PVC, a Service and a PDB of one name mostly concern the same workload.
@@ -136,46 +135,42 @@ def _offer(objects: Iterable[Obj]) -> str:
 
 
 def _find(evidence: Evidence, target: Target) -> Obj:
-    resource = target.resource
-    everywhere = evidence.list(resource)
-    named = [o for o in everywhere if name_of(o) == target.name]
+    named = [o for o in evidence.list(target.resource) if name_of(o) == target.name]
+    found = named
     if target.namespace is not None and not target.is_cluster_scoped:
-        here = [o for o in named if o["metadata"].get("namespace") in (None, target.namespace)]
-        if here:
-            return here[0]
-        return _missing(evidence, target, everywhere, named)
-    if len(named) == 1:
-        return named[0]
-    if len(named) > 1:
-        spaces = ", ".join(sorted(namespace_of(o) for o in named))
+        found = [o for o in named if o["metadata"].get("namespace") in (None, target.namespace)][:1]
+    if len(found) > 1:
+        spaces = ", ".join(sorted(map(namespace_of, found)))
         raise TargetError(f"there are several {target.kind.lower()}s {target.name}: choose one with -n ({spaces})")
-    return _missing(evidence, target, everywhere, named)
+    if not found:
+        raise _missing(evidence, target, named)
+    return found[0]
 
 
-def _missing(evidence: Evidence, target: Target, everywhere: Iterable[Obj], named: list[Obj]) -> Obj:
+def _missing(evidence: Evidence, target: Target, named: list[Obj]) -> TargetError:
     where = f" in namespace {target.namespace}" if target.namespace is not None and not target.is_cluster_scoped else ""
+    what = f"{target.kind.lower()} {target.name}"
     if not evidence.was_read(target.resource, target.namespace):
-        reason = next((u.message for u in evidence.unread if u.resource == target.resource), "")
-        message = f"{target.kind.lower()} {target.name} was not found{where}"
-        if reason:
-            raise UnreadTargetError(f"{message}: listing {target.resource} there: {reason}{hint_for(reason)}")
-        raise TargetError(f"{message}: the data that was read has no {target.resource}")
+        message = f"{what} was not found{where}"
+        if reason := next((u.message for u in evidence.unread if u.resource == target.resource), ""):
+            return UnreadTargetError(f"{message}: listing {target.resource} there: {reason}{hint_for(reason)}")
+        return TargetError(f"{message}: the data that was read has no {target.resource}")
     if named:
-        raise TargetError(f"no {target.kind.lower()} {target.name}{where}; {_offer(named)}")
+        return TargetError(f"no {what}{where}; {_offer(named)}")
     change = change_of_set(evidence, target.namespace or "", target.name) if target.kind == "StatefulSet" else None
     if change is not None and change.kind == "resize":
-        raise TargetError(
+        return TargetError(
             f"no {change.label}{where}: a resize of it is in progress or was interrupted; to continue: {change.go_on}"
         )
     check_namespace(evidence, target.name if target.kind == "Namespace" else target.namespace)
-    here = [o for o in everywhere if target.namespace in (None, o["metadata"].get("namespace", target.namespace))]
-    if similar := _did_you_mean(target.name, here):
-        raise TargetError(f"no {target.kind.lower()} {target.name}{where}{similar}")
-    same_name = [
-        f"{o['kind'].lower()}/{name_of(o)}" for o in workloads(evidence, target.namespace) if name_of(o) == target.name
-    ]
-    hint = f"; there is {same_name[0]}" if same_name else f"; there are none{where}" if not here else ""
-    raise TargetError(f"no {target.kind.lower()} {target.name}{where}{hint}")
+    here = [o for o in evidence.list(target.resource) if _is_in(o, target.namespace)]
+    other = next((o for o in workloads(evidence, target.namespace) if name_of(o) == target.name), None)
+    hint = f"; there is {other['kind'].lower()}/{target.name}" if other else "" if here else f"; there are none{where}"
+    return TargetError(f"no {what}{where}{_did_you_mean(target.name, here) or hint}")
+
+
+def _is_in(obj: Obj, namespace: str | None) -> bool:
+    return namespace in (None, obj["metadata"].get("namespace", namespace))
 
 
 def hint_for(message: str) -> str:
@@ -197,14 +192,10 @@ def _workloads(evidence: Evidence, namespace: str | None) -> list[Obj]:
                 continue
             if kind != "Job" or not has_succeeded_since(evidence, obj):
                 out.append(obj)
-    for pod in evidence.list(ALONE["Pod"], namespace):
-        # This includes pods whose controller was not read or is a custom resource.
-        if workload_of(evidence, pod) is pod:
-            out.append(pod)
-    for claim in evidence.list(ALONE["PersistentVolumeClaim"], namespace):
-        if status_of(claim).get("phase") != "Bound" and claim_owner(evidence, claim) is claim:
-            out.append(claim)
-    return out
+    # This includes pods whose controller was not read or is a custom resource.
+    out += [pod for pod in evidence.list("pods", namespace) if workload_of(evidence, pod) is pod]
+    unbound = (c for c in evidence.list("persistentvolumeclaims", namespace) if status_of(c).get("phase") != "Bound")
+    return out + [claim for claim in unbound if claim_owner(evidence, claim) is claim]
 
 
 def others(evidence: Evidence, namespace: str | None = None) -> list[Obj]:
@@ -217,7 +208,7 @@ def others(evidence: Evidence, namespace: str | None = None) -> list[Obj]:
             if not is_bound and (resource != "namespaces" or namespace in (None, name_of(obj))):
                 out.append(obj)
     # A kind of object only matters if it cannot be deleted.
-    definitions = evidence.list("customresourcedefinitions.apiextensions.k8s.io") if namespace is None else ()
+    definitions = evidence.list(CRDS) if namespace is None else ()
     return out + [d for d in definitions if is_terminating(d)]
 
 

@@ -13,10 +13,6 @@ from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.objects import name_of, uid_of
 from quorate.model.measurements import Sign
 
-# What alerts and metrics say about workloads: slow or failing answers, loss, and limits that are reached.
-#
-# telemetry.yaml has the kinds, with the names of alerts and the queries for Prometheus.
-
 Points = Sequence[tuple[Instant, float]]
 """The values of a metric, oldest first."""
 ALERT_ONLY = {"QuorateLeaderChurn": "leader-churn", "QuorateBackupOld": "backup-old"}
@@ -25,7 +21,7 @@ ALERT_ONLY = {"QuorateLeaderChurn": "leader-churn", "QuorateBackupOld": "backup-
 
 @dataclass(frozen=True, slots=True)
 class Telemetry:
-    """A kind of trouble, as in telemetry.yaml."""
+    """A kind of trouble, with the names of its alerts and its query, as in telemetry.yaml."""
 
     kind: str
     alerts: re.Pattern[str]
@@ -122,8 +118,6 @@ def _written(value: float, unit: str) -> str:
     return f"{value:.0%}" if unit == "percent" else f"{value:.1f} s" if value >= 1 else f"{value * 1000:.0f} ms"
 
 
-# Which workloads the alerts and metrics are about, and which server of a slow or failing one has trouble, too.
-
 DEGRADED = ("latency", "errors", "loss")
 """Kinds of signs that show what clients notice, but not why."""
 NAMES = (
@@ -176,17 +170,20 @@ def limited_neighbour(case: Case) -> Case | None:
     slow = [s.since or 0 for s in signs_about(case) if s.kind in DEGRADED]
     if not slow:
         return None
-    others = (case.other(w) for w in workloads(case.evidence, case.namespace) if w is not case.obj)
     # What has reached its limit only later suffers from the same cause.
     limited = {
         c.name: (c, signs)
-        for c in others
+        for c in _others(case)
         if (signs := [s for s in signs_about(c) if s.kind not in DEGRADED and (s.since or 0) <= min(slow) + SLACK])
     }
     found = [c for c, _ in limited.values() if _complains_of(case, c.name)]
     # Healthy applications, too, use most of their memory.
     found = found or [c for c, signs in limited.values() if any(s.kind != "memory-nearly-full" for s in signs)]
     return found[0] if len(found) == 1 else None
+
+
+def _others(case: Case) -> list[Case]:
+    return [case.other(w) for w in workloads(case.evidence, case.namespace) if w is not case.obj]
 
 
 def _complains_of(case: Case, name: str) -> bool:
@@ -208,5 +205,4 @@ def troubled_callers(case: Case) -> list[str]:
     found = [c.name for c in cases if any(s.kind in DEGRADED for s in signs_about(c))]
     if found or not case.evidence.signs:
         return found
-    others = (case.other(w) for w in workloads(case.evidence, case.namespace) if w is not case.obj)
-    return [c.name for c in others if (n := limited_neighbour(c)) is not None and n.obj is case.obj]
+    return [c.name for c in _others(case) if (n := limited_neighbour(c)) is not None and n.obj is case.obj]

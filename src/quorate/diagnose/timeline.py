@@ -6,16 +6,13 @@ from dataclasses import dataclass
 from quorate.diagnose.case import Case, median_start
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Duration, Instant
-from quorate.kube.objects import name_of, spec_of, status_of
+from quorate.kube.objects import has_condition, name_of, spec_of, status_of
 from quorate.kube.pod import condition
 from quorate.model.events import created_at, instant, transition_at
 from quorate.model.external_owners import SYSTEM_MANAGERS
 from quorate.model.pod_state import PodState
 
-# A timeline of events, conditions, container states, spec writes, revisions and Leases.
-
 MAX_ENTRIES = 60
-"""Maximum number of entries."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,8 +74,7 @@ def _of_object(case: Case) -> Iterator[TimelineEntry]:
 
 def _of_conditions(label: str, status: Obj) -> Iterator[TimelineEntry]:
     for entry in status.get("conditions") or ():
-        at = transition_at(entry)
-        if at is not None:
+        if (at := transition_at(entry)) is not None:
             reason = f" ({entry['reason']})" if entry.get("reason") else ""
             is_warning = entry.get("status") == "False" and entry.get("type") in ("Ready", "Progressing", "Available")
             yield TimelineEntry(
@@ -98,8 +94,7 @@ def _of_pod(pod: PodState) -> Iterator[TimelineEntry]:
 
 def _of_revisions(case: Case) -> Iterator[TimelineEntry]:
     for revision in case.revisions:
-        at = created_at(revision.obj)
-        if at is not None:
+        if (at := created_at(revision.obj)) is not None:
             kind = "ReplicaSet" if case.kind == "Deployment" else "ControllerRevision"
             yield TimelineEntry(at, f"revision {revision.number} was created", f"{kind}/{revision.name}", "revision")
 
@@ -117,17 +112,12 @@ def _of_leases(case: Case) -> Iterator[TimelineEntry]:
             yield TimelineEntry(renewed, "was last renewed", f"Lease/{name}", "lease")
 
 
-# Progress of a rollout: its last change, and the time for one pod.
-
-
 def last_progress(case: Case) -> TimelineEntry | None:
     """Return the last progress: a pod was created, became ready or started terminating, or the spec was written."""
     entries: list[TimelineEntry] = []
     for pod in case.pods:
         entries += _creation(pod.pod, pod.label, f"{pod.name} was created")
-        ready = condition(pod.pod, "Ready")
-        at = transition_at(ready)
-        if ready is not None and ready.get("status") == "True" and at is not None:
+        if has_condition(pod.pod, "Ready") and (at := transition_at(condition(pod.pod, "Ready"))) is not None:
             entries.append(TimelineEntry(at, f"{pod.name} became ready", pod.label, "condition"))
         if pod.stage == "terminating" and pod.since is not None:
             entries.append(TimelineEntry(pod.since, f"{pod.name} started terminating", pod.label, "metadata"))

@@ -11,6 +11,7 @@ from quorate.kube.objects import (
     controller_of,
     created_at,
     has_condition,
+    hash_label,
     labels_of,
     metadata_of,
     name_of,
@@ -21,7 +22,7 @@ from quorate.kube.objects import (
 )
 from quorate.kube.pod import is_finished, is_terminating
 from quorate.kube.selectors import selector
-from quorate.kube.stateful_sets import claim_templates
+from quorate.kube.stateful_sets import claim_prefix, claim_templates, split_claim_name
 from quorate.model.evidence import Evidence, remembered
 
 ROLLED_OUT = ("Deployment", "StatefulSet", "DaemonSet")
@@ -74,34 +75,16 @@ REVISION_RESOURCES = {
 
 def revisions_of(evidence: Evidence, obj: Obj) -> list[Revision]:
     """Return the revisions of a workload, oldest first."""
-    kind = obj["kind"]
-    if kind == "Deployment":
-        return sorted(
-            (
-                Revision(rs, _label(rs, "pod-template-hash"), _annotated(rs))
-                for rs in evidence.owned("replicasets.apps", obj)
-            ),
-            key=lambda r: r.number,
-        )
-    if kind in ("StatefulSet", "DaemonSet"):
-        found = evidence.owned("controllerrevisions.apps", obj)
-        out = [Revision(cr, _hash(cr, kind), int(cr.get("revision") or 0)) for cr in found]
-        return sorted(out, key=lambda r: r.number)
-    return []
+    resource = REVISION_RESOURCES.get(obj["kind"])
+    found = [_revision(owned, obj["kind"]) for owned in evidence.owned(resource, obj)] if resource else []
+    return sorted(found, key=lambda r: r.number)
 
 
-def _hash(revision: Obj, kind: str) -> str:
-    # Pods of a StatefulSet carry the revision's name, those of a DaemonSet its hash.
-    return name_of(revision) if kind == "StatefulSet" else _label(revision, "controller-revision-hash")
-
-
-def _label(obj: Obj, name: str) -> str:
-    return str(labels_of(obj).get(name) or "")
-
-
-def _annotated(replica_set: Obj) -> int:
-    text = str(annotations_of(replica_set).get("deployment.kubernetes.io/revision") or "0")
-    return int(text) if text.isdecimal() else 0
+def _revision(obj: Obj, kind: str) -> Revision:
+    # Pods of a StatefulSet carry the revision's name, others its hash.
+    label = name_of(obj) if kind == "StatefulSet" else str(labels_of(obj).get(hash_label(kind)) or "")
+    number = str(obj.get("revision") or annotations_of(obj).get("deployment.kubernetes.io/revision"))
+    return Revision(obj, label, int(number) if number.isdecimal() else 0)
 
 
 def pods_of(evidence: Evidence, obj: Obj) -> list[Obj]:
@@ -114,8 +97,7 @@ def _pods_of(evidence: Evidence, obj: Obj) -> list[Obj]:
     if obj["kind"] not in KINDS or obj["kind"] in OTHERS:
         return []
     if obj["kind"] == "PersistentVolumeClaim":
-        meta = obj["metadata"]
-        return list(evidence.objects.indexed("pods", "claim", f"{meta.get('namespace', '')}/{meta['name']}"))
+        return list(evidence.objects.indexed("pods", "claim", f"{namespace_of(obj)}/{name_of(obj)}"))
     owners: Sequence[Obj] = [obj]
     if obj["kind"] == "Deployment":
         owners = evidence.owned("replicasets.apps", obj)
@@ -198,24 +180,20 @@ def workload_of(evidence: Evidence, obj: Obj) -> Obj:
 def _deployment_by_name(evidence: Evidence, pod: Obj, replica_set: str) -> Obj | None:
     """Return the Deployment of a ReplicaSet that was not read, by the name of the ReplicaSet."""
     hashed = labels_of(pod).get("pod-template-hash")
-    if not hashed or not replica_set.endswith(f"-{hashed}"):
-        return None
     space = namespace_of(pod)
-    if evidence.was_read("replicasets.apps", space):
+    if not hashed or not replica_set.endswith(f"-{hashed}") or evidence.was_read("replicasets.apps", space):
         return None
     return evidence.get("deployments.apps", space, replica_set.removesuffix(f"-{hashed}"))
 
 
 def claim_owner(evidence: Evidence, claim: Obj) -> Obj:
     """Return the workload of a pod that mounts the PVC, or the StatefulSet whose template created it; else the PVC."""
-    meta = claim["metadata"]
-    for pod in evidence.objects.indexed("pods", "claim", f"{meta.get('namespace', '')}/{meta['name']}"):
+    for pod in evidence.objects.indexed("pods", "claim", f"{namespace_of(claim)}/{name_of(claim)}"):
         return workload_of(evidence, pod)
-    for stateful_set in evidence.list("statefulsets.apps", meta.get("namespace", "")):
-        for template in claim_templates(stateful_set):
-            prefix = f"{name_of(template)}-{name_of(stateful_set)}-"
-            if meta["name"].startswith(prefix) and meta["name"][len(prefix) :].isdecimal():
-                return stateful_set
+    prefix, ordinal = split_claim_name(name_of(claim))
+    for owner in evidence.list("statefulsets.apps", namespace_of(claim)) if ordinal.isdecimal() else ():
+        if any(claim_prefix(name_of(t), name_of(owner)) == prefix for t in claim_templates(owner)):
+            return owner
     return claim
 
 

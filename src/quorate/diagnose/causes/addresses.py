@@ -152,8 +152,10 @@ def port_taken(case: Case) -> Hypothesis | None:
             advice = advice_with_rollback(case, summary, case.show_yaml())
             return seen.suggests(text, pod.label).finding(f"{sentence}, and {text}", advice)
     holder = "process on its node" if uses_host_network(pod.pod) else "process"
-    sentence = problem.sentence(f"{sentence}, which another {holder} has: {problem.text}")
-    return seen.finding(sentence, problem.advice(summary), title=problem.title())
+    sentence += f", which another {holder} has"
+    if problem.phrase.meaning:
+        sentence = f"{problem.state}: {problem.message.meaning}"
+    return seen.finding(f"{sentence}: {problem.text}", problem.advice(summary), title=problem.title())
 
 
 _LOGIN = lazy_regex(r"pass|pwd|token|secret|cred|user|login|key", re.I)

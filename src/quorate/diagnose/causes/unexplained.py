@@ -9,7 +9,6 @@ from quorate.diagnose.compare import node_differences, unusual_patterns
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import deciding_line, unfinished_work
 from quorate.diagnose.logs.problems import OF_CLIENTS, STILL, LoggedProblem, logged_problems
-from quorate.diagnose.logs.refusals import waiting
 from quorate.diagnose.network.servers import passes_on, runs, server_of
 from quorate.diagnose.network.settings import setting_in
 from quorate.diagnose.nodes.states import lost_node_in
@@ -29,7 +28,10 @@ from quorate.model.pod_state import PodState
 from quorate.model.redaction import redact
 from quorate.model.unknown_fields import UNNAMED_CONTAINER, is_from_text
 from quorate.model.wording import plural, verb
+from quorate.software.configuration import image_name, names_server
+from quorate.software.entry import Waiting, catalogue
 from quorate.software.log_phrases import ADVICE
+from quorate.software.servers import is_named_after
 
 _PROBE = lazy_regex(r"(?:\(combined from similar events\): )?\w+ probe (?:failed|errored): ?")
 _OF_KUBELET = lazy_regex(r"(?i)probe failed: (?:Get |dial |HTTP probe|timeout|command |OCI runtime )|probe errored")
@@ -297,7 +299,7 @@ def _why_unready(case: Case, pod: PodState, event: Event | None) -> tuple[str, s
     if not errors and (work := unfinished_work(case.log_of(pod))):
         summary = "See in its log whether that work goes on, and let it finish: a restart would begin it again"
         return "It is still starting", f"it is still at the work of its start: {work[:200]}", Fix(summary, look)
-    if not errors and (server := waiting(pod)) is not None:
+    if not errors and (server := _waiting(pod)) is not None:
         command = kubectl("exec", pod.name, n=case.namespace).running(*server.check)
         return server.title, server.why, advice_with_rollback(case, server.advice, command)
     answer, summary = _answer(event.message) if event is not None else ("", _WAITS)
@@ -309,3 +311,16 @@ def _why_unready(case: Case, pod: PodState, event: Event | None) -> tuple[str, s
     line = f"{'unlike those of its ready peers, ' * has_peers}its log says: {telling[-1].text[:300]}"
     title = "A pod is not ready, and its log says why" if errors or has_peers else ""
     return title, "; ".join(filter(None, (line + _source_of(case, pod, telling[-1].text), answer))), advice
+
+
+_HELPERS = lazy_regex(r"agent|injector|operator|webhook|csi|exporter|controller|connect|client|sync")
+"""Pods that are named after a server, and belong to it, but are none."""
+
+
+def _waiting(pod: PodState) -> Waiting | None:
+    """Return what the server in a pod probably waits for; None if it is not known to wait for anything."""
+    image = image_name(pod.container_spec())
+    for entry in (e for e in catalogue().values() if e.health.waiting and not _HELPERS.search(pod.name)):
+        if any(names_server(image, name) for name in entry.images) or is_named_after(pod.name, entry.server.names):
+            return entry.health.waiting
+    return None

@@ -13,7 +13,7 @@ from quorate.diagnose.hypothesis import Depth, Hypothesis, Phase
 from quorate.diagnose.logs.messages import last_error
 from quorate.diagnose.storage import Break, VolumePath, volume_paths
 from quorate.kube import go_yaml
-from quorate.model.command import Command
+from quorate.model.command import Command, logs
 from quorate.model.components import find_component, words_of
 from quorate.model.fix import Fix
 from quorate.model.wording import some
@@ -85,8 +85,11 @@ def _detect(id: str, rule: Rule, case: Case) -> Hypothesis | None:
     if link.driver and title == row.title and (driver := find_component(case.evidence, words_of(link.driver))):
         suspect = driver.subject if driver.is_down else None
         if error := last_error(case.evidence, driver.subject, (path.name, path.class_name)):
-            sentence += f": {error.component.label} in {error.component.namespace}, its driver, says: {error.text}"
-            advice, objects = error.advice("tries again by itself"), [error.component.label, *objects]
+            ref = driver.subject
+            sentence += f": {ref.label} in {ref.namespace}, its driver, says: {error.text}"
+            command = logs(ref.argument, ref.namespace, all_containers=True)
+            advice = Fix(f"Correct what {ref.label} reports: it then tries again by itself", (command,))
+            objects = [ref.label, *objects]
             link.seen.suggests(error.text, error.where)
     return link.seen.finding(
         sentence, advice, objects, title=title, severity=link.severity, suspect=suspect, waits_for=link.waits_for

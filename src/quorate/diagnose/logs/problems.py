@@ -18,11 +18,10 @@ from quorate.diagnose.pods.states import server_came_back
 from quorate.diagnose.workload import container_named
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.objects import containers_in
+from quorate.kube.objects import all_containers_in
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, describe, logs
 from quorate.model.components import network_down_on
-from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Step
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import ASIDE, OVER, PEER_KINDS, SILENCE, LogMessage, has_ended, messages_of
@@ -31,8 +30,6 @@ from quorate.model.unknown_fields import UNNAMED_CONTAINER
 from quorate.software.configuration import image_name
 from quorate.software.log_phrases import GENERAL, Phrase
 from quorate.software.servers import is_named_after, runs_one_of
-
-# Errors in a log that are true, and yet not what is wrong with its pod.
 
 DONE = lazy_regex(
     r"(?<!not )(?<!not been )\b(done|delivered|processed|completed|succeeded|status=sent)\b(?! with error)|\bgot 2\d\d\b",
@@ -99,8 +96,6 @@ def is_one_of_many(case: Case, pod: PodState, container: str, message: LogMessag
     done = sum(DONE.search(w.text) is not None for w in case.log_of(pod, container))
     return done >= MOSTLY * message.count
 
-
-# What the logs of a case's pods say is wrong: of those that are not ready, or of ready ones that keep complaining.
 
 MAX_PODS = 5
 """Logs of more pods say the same."""
@@ -191,9 +186,7 @@ class LoggedProblem:
     @property
     def spec(self) -> Obj:
         """The spec of the container that says it."""
-        spec = self.first.spec
-        containers = (*containers_in(spec), *(spec.get("initContainers") or ()))
-        return container_named(containers, self.container)
+        return container_named(all_containers_in(self.first.spec), self.container)
 
     @property
     def log(self) -> Sequence[LogLine]:
@@ -231,7 +224,7 @@ class LoggedProblem:
             return f"{clause(pods, 'runs')}, but requests fail"
         if stage == "init":
             return f"{clause(pods, 'does')} not get past init container {self.container}"
-        return f"{clause(pods, 'crashes')}"
+        return clause(pods, "crashes")
 
     @property
     def log_command(self) -> Command:
@@ -252,11 +245,7 @@ class LoggedProblem:
             strength, f"its log says: {self._quoted}", self.where, message.since
         )
         if pod.stage in ("crashing", "failed", "init"):
-            ended = (
-                f"{describe_exit(pod.exit)}, restarted {pod.restarts} times"
-                if pod.exit is not None
-                else "it has not finished"
-            )
+            ended = f"{describe_exit(pod.exit)}, restarted {pod.restarts} times" if pod.exit else "it has not finished"
             out.suggests(f"{self.state}: {ended}", pod.status_path, pod.since)
         elif pod.stage == "ready" and len(self.pods) > 1:
             out.notes(f"{names(self.pods)} say the same", self.where)
@@ -273,11 +262,6 @@ class LoggedProblem:
         meaning = self.message.meaning if self.message.phrase.meaning else title
         return f"{meaning[:1].upper()}{meaning[1:]}"
 
-    def sentence(self, sentence: str) -> str:
-        """Return what the phrase says exactly this message means, with the message, or else this sentence."""
-        message = self.message
-        return f"{self.state}: {message.meaning}: {message.text}" if message.phrase.meaning else sentence
-
     def advice(self, summary: str, *commands: Step, risk: str = "") -> Fix:
         """Return the advice that the phrase has for exactly this message, or else this one."""
         phrase, names_ = self.message.phrase, self.message.names
@@ -287,20 +271,13 @@ class LoggedProblem:
             commands = (Command.from_template(phrase.command).filled(names_),)
         return Fix(summary, commands, risk)
 
-    def explained(self, risk: str = "", server: str = "") -> Hypothesis | None:
-        """Return the finding for a message whose phrase says by itself what to do; None if that is for the cause to find out.
-
-        `server`: the label of the workload that the message is about.
-        """
-        message = self.message
-        if not message.phrase.advice:
+    def explained(self, risk: str = "") -> Hypothesis | None:
+        """Return the finding for a message whose phrase says by itself what to do; None if it does not."""
+        if not self.phrase.advice:
             return None
-        return self.assess().finding(
-            f"{self.state}: {message.meaning}{f' ({server})' if server else ''}: {message.text}",
-            self.advice("", self.log_command, risk=risk),
-            [*self.pods, self.case, *([server] if server else [])],
-            title=self.title(),
-        )
+        sentence = f"{self.state}: {self.message.meaning}: {self.text}"
+        advice = self.advice("", self.log_command, risk=risk)
+        return self.assess().finding(sentence, advice, [*self.pods, self.case], title=self.title())
 
 
 def logged(case: Case, *kinds: str) -> LoggedProblem | None:
@@ -433,9 +410,6 @@ def _is_of_the_start(pod: PodState, message: LogMessage, now: Instant) -> bool:
     return message.at < pod.since or (message.at <= pod.since + START and now - message.at >= SILENCE)
 
 
-# Variables that a program was reading when it ended: the source lines in its stack trace name them, the error itself often does
-# not.
-
 READ = lazy_regex(
     r"(?:\benviron(?:\.get\(|\[)|\bgetenv\(|\bprocess\.env(?:\.|\[)|\bENV(?:\.fetch\(|\[))[\"']?(?P<variable>[A-Z][A-Z0-9_]{2,})\b"
 )
@@ -444,22 +418,25 @@ SOURCE_LINE = Phrase("missing-setting", "", GENERAL)
 
 
 def read_without_value(case: Case) -> LoggedProblem | None:
-    """Return the last variable that a crashing program read by its stack trace, and that its container is not given."""
+    """Return the last variable that a crashing program read by its stack trace, and that its container is not given.
+
+    The source lines of a trace name it, the error itself often does not.
+    """
     for pod in case.in_stage("crashing"):
         spec = container_named(pod.containers, pod.container)
         for line in reversed(case.log_of(pod)):
             read = READ.search(line.text)
-            if read is not None and not _is_given(case.evidence, case.namespace, spec, read["variable"]):
+            if read is not None and not _is_given(case, spec, read["variable"]):
                 message = LogMessage("missing-setting", line.text, SOURCE_LINE, read.groupdict(), at=line.at)
                 return LoggedProblem(case, [pod], pod.container, message, True)
     return None
 
 
-def _is_given(evidence: Evidence, namespace: str, container: Obj, name: str) -> bool:
+def _is_given(case: Case, container: Obj, name: str) -> bool:
     if any(v["name"] == name for v in container.get("env") or ()):
         return True
     sources = [
-        evidence.get(resource, namespace, str((whole.get(field) or {}).get("name")))
+        case.find(resource, str(whole[field].get("name")))
         for whole in container.get("envFrom") or ()
         for field, resource in (("configMapRef", "configmaps"), ("secretRef", "secrets"))
         if whole.get(field)
