@@ -17,7 +17,6 @@ It never reads Secrets and never writes. tests/charts compares these rules with 
 - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list]}
 - {apiGroups: [networking.k8s.io], resources: [ingresses, networkpolicies], verbs: [list]}
 - {apiGroups: [rbac.authorization.k8s.io], resources: [rolebindings, roles], verbs: [list]}
-- {apiGroups: [storage.k8s.io], resources: [csistoragecapacities], verbs: [list]}
 {{- range .Values.rbac.customResources }}
 - {apiGroups: [{{ .apiGroup | quote }}], resources: {{ toJson .resources }}, verbs: [list]}
 {{- end }}
@@ -29,7 +28,6 @@ It never reads Secrets and never writes. tests/charts compares these rules with 
 - {apiGroups: [storage.k8s.io], resources: [csinodes], verbs: [list]}
 - {apiGroups: [admissionregistration.k8s.io], resources: [validatingwebhookconfigurations], verbs: [list]}
 - {apiGroups: [apiregistration.k8s.io], resources: [apiservices], verbs: [list]}
-- {apiGroups: [certificates.k8s.io], resources: [certificatesigningrequests], verbs: [list]}
 - {apiGroups: [networking.k8s.io], resources: [ingressclasses], verbs: [list]}
 - {apiGroups: [rbac.authorization.k8s.io], resources: [clusterrolebindings, clusterroles], verbs: [list]}
 - {apiGroups: [scheduling.k8s.io], resources: [priorityclasses], verbs: [list]}

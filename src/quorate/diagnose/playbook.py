@@ -10,7 +10,7 @@ from typing import Any, Literal
 import msgspec
 
 from quorate.diagnose import causes
-from quorate.diagnose import playbook_checks as checks
+from quorate.diagnose.playbook_checks import CHECKS
 from quorate.diagnose.symptoms import SYMPTOMS
 from quorate.diagnose.workload import KINDS
 from quorate.errors import ConfigError
@@ -91,7 +91,7 @@ def _text(name: str) -> bytes:
 
 
 def choose_playbook(symptoms: Iterable[str], kind: str, own_playbooks: Iterable[Playbook] = ()) -> Playbook | None:
-    """Return the playbook for the first symptom that has one; None if none has. `more` take precedence over the built-in ones."""
+    """Return the playbook for the first symptom that has one; None if none has. Own playbooks take precedence over the built-in ones."""
     own_playbooks = tuple(own_playbooks)
     for symptom in symptoms:
         # To parse the others would take long.
@@ -102,17 +102,7 @@ def choose_playbook(symptoms: Iterable[str], kind: str, own_playbooks: Iterable[
     return None
 
 
-# Read a playbook from YAML. Errors name the line, since people write playbooks by hand.
-#
-# name, title, source, kinds            where it comes from, and the kinds of workload that it applies to
-# alerts                                names of alerts that it handles, in any rule set
-# symptoms                              ids of symptoms (or stages of pods) that it handles if no alert is given
-# meaning                               a sentence or two
-# steps     [{does, checks: [...]}]
-# rules     [{id, says, checks: [...], within: 30m, causes: [...]}]  or  {id, says, pattern: persistence, within: 1h}
-# widen     {within: 1h, says, checks: [...]}
-# suspects  [{says, causes: [...], truth}]
-# mitigation [...]
+# A playbook as it is written in YAML; docs/formats.md describes the fields.
 
 
 class _Step(Section):
@@ -183,7 +173,7 @@ def parse_folder(files: Iterable[tuple[str, bytes]]) -> tuple[tuple[Playbook, ..
 
 
 def parse(text: str | bytes, where: str) -> Playbook:
-    """Parse a playbook. `where` is the path for error messages. Raises ConfigError."""
+    """Parse a playbook. Raises ConfigError, which names the path `where` and the line."""
     top = document(text, where)
     book = top.read(_Playbook)
     return Playbook(
@@ -208,7 +198,7 @@ def parse(text: str | bytes, where: str) -> Playbook:
 
 
 def _checks(entry: Field) -> tuple[str, ...]:
-    return entry["checks"].names("check", checks.CHECKS)
+    return entry["checks"].names("check", CHECKS)
 
 
 def _causes(entry: Field) -> tuple[str, ...]:

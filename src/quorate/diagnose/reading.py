@@ -3,10 +3,10 @@
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from typing import Literal
 
 from quorate.checks.finalizers import remaining_resources
 from quorate.diagnose.case import Case
-from quorate.diagnose.cluster.controllers import WATCHED
 from quorate.diagnose.detection import culprits_of
 from quorate.diagnose.network.calls import callers_of, calls_of, servers_of
 from quorate.diagnose.network.complaints import UNREACHABLE, complaint_about, complaints_of
@@ -16,7 +16,7 @@ from quorate.diagnose.request import DiagnosisRequest, cases_of
 from quorate.diagnose.selection import services_selecting
 from quorate.diagnose.symptoms import symptoms_of
 from quorate.diagnose.target import AmbiguousTargetError
-from quorate.diagnose.workload import CERTIFICATE_REQUESTS, KINDS
+from quorate.diagnose.workload import KINDS
 from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import API_SERVICES, resource_of
 from quorate.kube.names import LEASES
@@ -29,29 +29,30 @@ from quorate.model.evidence import Evidence, ListRequest, LogKey
 from quorate.model.pod_state import PodState
 from quorate.model.target import TargetError
 
-# Which lists to request: first those that every diagnosis needs, then those that the first results call for.
-#
-# for requests in STEPS: read(requests(evidence so far, request))
+
+def _lists(
+    *resources: str, scope: Literal["namespace", "cluster", "everywhere"] = "namespace"
+) -> tuple[ListRequest, ...]:
+    return tuple(ListRequest(resource, scope) for resource in resources)
+
+
+CONFIG_MAPS, SECRETS, JOBS, POLICIES_REQUEST = _lists("configmaps", "secrets", "jobs.batch", POLICIES)
+NAMESPACES, SYSTEM_PODS = ListRequest("namespaces", "cluster"), ListRequest("pods", "kube-system")
 
 INITIAL_REQUESTS = (
-    ListRequest("pods"),
-    ListRequest("events"),
-    ListRequest("statefulsets.apps"),
-    ListRequest("deployments.apps"),
-    ListRequest("services"),
-    ListRequest("poddisruptionbudgets.policy"),
+    *_lists("pods", "events", "statefulsets.apps", "deployments.apps", "services", "poddisruptionbudgets.policy"),
     ListRequest("nodes", "cluster"),
 )
 """Lists for every diagnosis."""
 
 
-NAMESPACE_REQUESTS = (
-    ListRequest("daemonsets.apps"),
-    ListRequest("persistentvolumeclaims"),
-    ListRequest("resourcequotas"),
-    ListRequest("cronjobs.batch"),
-    ListRequest("horizontalpodautoscalers.autoscaling"),
-    ListRequest("ingresses.networking.k8s.io"),
+NAMESPACE_REQUESTS = _lists(
+    "daemonsets.apps",
+    "persistentvolumeclaims",
+    "resourcequotas",
+    "cronjobs.batch",
+    "horizontalpodautoscalers.autoscaling",
+    "ingresses.networking.k8s.io",
 )
 """Lists for a diagnosis of a whole namespace: kinds whose objects can have a problem although all pods are healthy."""
 
@@ -64,7 +65,7 @@ def initial_requests(evidence: Evidence, request: DiagnosisRequest) -> list[List
         for t in targets
         for resource in ((t.resource,) if t.resource else ("jobs.batch", "daemonsets.apps", "persistentvolumeclaims"))
     ]
-    named += [ListRequest("secrets")] if request.read_secrets else []
+    named += [SECRETS] if request.read_secrets else []
     return [*INITIAL_REQUESTS, *named, *(NAMESPACE_REQUESTS if _covers_namespace(request) else ())]
 
 
@@ -88,13 +89,13 @@ def dependent_requests(evidence: Evidence, request: DiagnosisRequest) -> list[Li
     owners = {ref.get("kind") for pod in pods if (ref := controller_of(pod)) is not None}
     has_daemons = "DaemonSet" in owners or bool(evidence.list("daemonsets.apps"))
     # A namespace that is being deleted keeps no pod running.
-    may_end = request.namespace is None or all(p["metadata"].get("deletionTimestamp") for p in pods)
+    may_end = request.namespace is None or all(map(is_terminating, pods))
     needed = {
         ListRequest("replicasets.apps"): "ReplicaSet" in owners or evidence.list("deployments.apps"),
         ListRequest("daemonsets.apps"): has_daemons or _selects_nothing(evidence),
         ListRequest("controllerrevisions.apps"): sets or has_daemons,
         ListRequest("persistentvolumeclaims"): sets or any(claim_names(p) for p in pods),
-        ListRequest("namespaces", "cluster"): may_end and _covers_namespace(request),
+        NAMESPACES: may_end and _covers_namespace(request),
     }
     return [r for r, is_needed in needed.items() if is_needed]
 
@@ -106,14 +107,11 @@ def elsewhere_requests(evidence: Evidence, request: DiagnosisRequest) -> list[Li
     except AmbiguousTargetError:
         return []
     except TargetError:
-        namespaces = ListRequest("namespaces", "cluster")  # that of the request may be empty, or not exist
         kinds = [
             k for t, _ in request.targets for k in ((t.kind,) if t.kind else ("StatefulSet", "Deployment", "DaemonSet"))
         ]
-        records = (
-            [ListRequest("configmaps")] if "StatefulSet" in kinds else []
-        )  # A resize deletes the StatefulSet briefly.
-        return [namespaces, *records, *(ListRequest(KINDS[k], "everywhere") for k in kinds if k in KINDS)]
+        records = [CONFIG_MAPS] if "StatefulSet" in kinds else []  # A resize deletes the StatefulSet briefly.
+        return [NAMESPACES, *records, *(ListRequest(KINDS[k], "everywhere") for k in kinds if k in KINDS)]
     return []
 
 
@@ -126,32 +124,31 @@ def owner_requests(evidence: Evidence, request: DiagnosisRequest) -> list[ListRe
     owned = [o for resource in ("pods", "statefulsets.apps", "deployments.apps") for o in evidence.list(resource)]
     refs = [ref for o in owned if (ref := controller_of(o)) is not None]
     kinds = {str(ref.get("kind")) for ref in refs}
-    custom = dict.fromkeys(resource_of(ref) for ref in refs if "." in str(ref.get("apiVersion")).partition("/")[0])
-    requests = [ListRequest(WORKLOADS[kind]) for kind in ("Job", "ReplicationController") if kind in kinds]
-    return [*requests, *(ListRequest(r) for r in [*custom][:MAX_CUSTOM] if api_resources.by_resource(r) is None)]
+    return [*(ListRequest(WORKLOADS[k]) for k in ("Job", "ReplicationController") if k in kinds), *_custom(refs)]
 
 
-_STORAGE = (
-    ListRequest("storageclasses.storage.k8s.io", "cluster"),
-    ListRequest("persistentvolumes", "cluster"),
-    ListRequest("volumeattachments.storage.k8s.io", "cluster"),
-    ListRequest("csidrivers.storage.k8s.io", "cluster"),
+def _custom(refs: Iterable[Obj]) -> tuple[ListRequest, ...]:
+    """Return requests for the first custom resources among those of the references."""
+    resources = dict.fromkeys(resource_of(r) for r in refs if "." in str(r.get("apiVersion")).partition("/")[0])
+    return _lists(*(r for r in resources if api_resources.by_resource(r) is None))[:MAX_CUSTOM]
+
+
+_STORAGE = _lists(
+    "storageclasses.storage.k8s.io", "persistentvolumes", "volumeattachments.storage.k8s.io", scope="cluster"
 )
 _ADMISSION = (
-    ListRequest("limitranges"),
-    ListRequest("serviceaccounts"),
-    ListRequest("namespaces", "cluster"),
+    *_lists("limitranges", "serviceaccounts"),
+    NAMESPACES,
     ListRequest("validatingwebhookconfigurations.admissionregistration.k8s.io", "cluster"),
 )
 
 
-POLICIES_REQUEST = ListRequest(POLICIES)
 OF_KIND: dict[str, tuple[ListRequest, ...]] = {
-    "Job": (ListRequest("jobs.batch"),),
-    "CronJob": (ListRequest("jobs.batch"),),
+    "Job": (JOBS,),
+    "CronJob": (JOBS,),
     "HorizontalPodAutoscaler": (ListRequest(API_SERVICES, "cluster"),),
-    "Service": (ListRequest("endpointslices.discovery.k8s.io"), POLICIES_REQUEST, ListRequest("configmaps")),
-    "NetworkPolicy": (ListRequest("namespaces", "cluster"), ListRequest("configmaps")),
+    "Service": (ListRequest("endpointslices.discovery.k8s.io"), POLICIES_REQUEST, CONFIG_MAPS),
+    "NetworkPolicy": (NAMESPACES, CONFIG_MAPS),
     "Ingress": (ListRequest("ingressclasses.networking.k8s.io", "cluster"),),
 }
 """What a subject of this kind needs, whatever its state."""
@@ -165,16 +162,11 @@ SERVERS = (ListRequest("services", "everywhere"), ListRequest("pods", "everywher
 """Where the servers that the API server calls are found: of API groups and webhooks."""
 
 
-def server_requests(evidence: Evidence) -> list[ListRequest]:
-    """Return requests for the servers of API groups if one is down."""
-    return [*SERVERS] if any(has_condition(s, "Available", "False") for s in evidence.list(API_SERVICES)) else []
-
-
 def further_requests(cases: Iterable[Case]) -> list[ListRequest]:
     """Return further requests that the state of the cases calls for, the most useful first."""
     out = [request for case in cases for request in (*_for_object(case), *_for_pods(case))]
     if any(case.kind == "StatefulSet" or (case.kind == "Pod" and controller_of(case.obj) is None) for case in cases):
-        out.append(ListRequest("configmaps"))  # the records of unfinished changes
+        out.append(CONFIG_MAPS)  # the records of unfinished changes
     return list(dict.fromkeys(out))
 
 
@@ -185,7 +177,7 @@ def _for_object(case: Case) -> Iterator[ListRequest]:
     if case.missing_count or case.unobserved or case.in_stage("unscheduled") or case.kind in ("CronJob", "Node"):
         yield ListRequest(LEASES, "kube-system")
     if case.kind == "Ingress" and case.spec.get("tls"):
-        yield ListRequest("secrets")
+        yield SECRETS
     if case.kind == "Namespace" and is_terminating(case.obj):
         yield from (ListRequest(API_SERVICES, "cluster"), OPERATORS)
         yield from map(ListRequest, remaining_resources(case.obj)[:MAX_CUSTOM])
@@ -196,27 +188,23 @@ def _for_object(case: Case) -> Iterator[ListRequest]:
 def _for_pods(case: Case) -> Iterator[ListRequest]:
     stages = {p.stage for p in case.pods}
     if stages & {"config", "creating", "init", "image"}:
-        yield from (ListRequest("configmaps"), ListRequest("secrets"))
+        yield from (CONFIG_MAPS, SECRETS)
     if case.pending_claims or (stages & {"unscheduled", "creating"} and any(claim_names(p.pod) for p in case.pods)):
         yield from (*_STORAGE, OPERATORS)  # The PVC's CSI driver runs as pods too.
-    if any("free storage" in p.message for p in case.in_stage("unscheduled")):
-        yield ListRequest("csistoragecapacities.storage.k8s.io", "everywhere")
     if any(status_of(c).get("phase") == "Lost" or is_terminating(c) for c in case.claims):
-        yield from _STORAGE[1:3]
+        yield from _STORAGE[1:]
     if case.missing_count or case.unobserved:
         yield from _ADMISSION
     if any("failed calling webhook" in f.message for f in case.creation_failures):
         yield from (*SERVERS, ListRequest("replicasets.apps", "everywhere"))
     if case.unobserved:
-        yield ListRequest("pods", "kube-system")  # The controller manager runs there, unless the cluster hides it.
-    if case.unobserved and case.kind in WATCHED:
-        yield ListRequest(WATCHED[case.kind], "everywhere")  # They show whether the controller processes other objects.
+        yield SYSTEM_PODS  # The controller manager runs there, unless the cluster hides it.
     if case.missing_count and case.pod_spec.get("priorityClassName"):
         yield ListRequest("priorityclasses.scheduling.k8s.io", "cluster")
     if "unscheduled" in stages:
         yield from (ListRequest("pods", "everywhere"), ListRequest("csinodes.storage.k8s.io", "cluster"))
     if stages & {"unready", "crashing"}:
-        yield from (ListRequest("pods", "kube-system"), ListRequest("endpointslices.discovery.k8s.io"))
+        yield from (SYSTEM_PODS, ListRequest("endpointslices.discovery.k8s.io"))
 
 
 def callers(cases: Sequence[Case]) -> list[Case]:
@@ -242,32 +230,23 @@ STEPS: tuple[Callable[[Evidence, DiagnosisRequest], list[ListRequest]], ...] = (
 """Each gives the next requests for what has been read so far. Raises TargetError."""
 
 _ROLES = (
-    ListRequest("rolebindings.rbac.authorization.k8s.io"),
-    ListRequest("roles.rbac.authorization.k8s.io"),
-    ListRequest("clusterrolebindings.rbac.authorization.k8s.io", "cluster"),
-    ListRequest("clusterroles.rbac.authorization.k8s.io", "cluster"),
+    *_lists("rolebindings.rbac.authorization.k8s.io", "roles.rbac.authorization.k8s.io"),
+    *_lists("clusterrolebindings.rbac.authorization.k8s.io", "clusterroles.rbac.authorization.k8s.io", scope="cluster"),
 )
 
 
-def logged_requests(evidence: Evidence) -> list[ListRequest]:
-    """Return what the lines of logs, and the errors of reading them, call for.
-
-    Where the API refuses something to a pod, the role meant for it may be wrong. A kubelet without a certificate gives no logs.
-    """
+def _role_requests(evidence: Evidence) -> tuple[ListRequest, ...]:
+    """Where the API refuses something to a pod, the role meant for it may be wrong."""
     logs = evidence.logs.values() if isinstance(evidence.logs, Mapping) else ()
-    text = "\n".join((*(line for log in logs for line in log), *(u.message for u in evidence.unread))).replace("\\", "")
-    requests = [*_ROLES] if 'User "system:serviceaccount:' in text else []
-    return [*requests, *([ListRequest(CERTIFICATE_REQUESTS, "cluster")] if "tls: internal error" in text else [])]
+    lines = (*(line for log in logs for line in log), *(u.message for u in evidence.unread))
+    return _ROLES if any('User "system:serviceaccount:' in line.replace("\\", "") for line in lines) else ()
 
 
-# What to read next of a live cluster, by what has been read so far: a log names a server, the server's log names the DNS.
-#
 # The requests are few, so their order decides what a diagnosis can find. `python -m bench live_reading` compares the answers with
 # those from whole dumps.
 
 Request = ListRequest | LogKey
 
-SYSTEM = "kube-system"
 FOLLOWED = 6
 """The maximum number of unhealthy objects whose causes are followed."""
 FIRST_LOGS = 3
@@ -387,14 +366,15 @@ def _first_logs(progress: Progress) -> Iterator[Request]:
 
 def _by_state(progress: Progress) -> Iterator[Request]:
     yield from progress.subjects.requests
-    yield from server_requests(progress.evidence)
+    if any(has_condition(s, "Available", "False") for s in progress.evidence.list(API_SERVICES)):
+        yield from SERVERS
 
 
 def _addresses(progress: Progress) -> Iterator[Request]:
     """A ConfigMap may name the servers that a workload calls."""
     cases = [c for c in progress.cases if c.has_pods]
     if any(r.holder == "ConfigMap" for c in cases for r in config_references(c.template)):
-        yield ListRequest("configmaps")
+        yield CONFIG_MAPS
 
 
 def _culprits(progress: Progress) -> Iterator[Request]:
@@ -408,7 +388,7 @@ def _culprits(progress: Progress) -> Iterator[Request]:
         yield ListRequest("pods", namespace=other.namespace)
         if other.unhealthy_pods and any(r.holder == "ConfigMap" for r in config_references(other.template)):
             yield ListRequest("configmaps", namespace=other.namespace)
-    yield from logged_requests(progress.evidence)
+    yield from _role_requests(progress.evidence)
 
 
 def _network(progress: Progress) -> Iterator[Request]:
@@ -420,11 +400,11 @@ def _network(progress: Progress) -> Iterator[Request]:
     for namespace in (n for case in progress.troubled for n in _other_namespaces(case)):
         yield ListRequest("services", namespace=namespace)
         if evidence.list("services", namespace):
-            yield from (ListRequest(r, namespace=namespace) for r in ("pods", POLICIES_REQUEST.resource))
+            yield from (ListRequest(r, namespace=namespace) for r in ("pods", POLICIES))
             kinds = {str((controller_of(p) or {}).get("kind")) for p in evidence.list("pods", namespace)}
             yield from (ListRequest(OWNERS[k], namespace=namespace) for k in OWNERS if k in kinds)
-    if "namespaceSelector" in str(evidence.list(POLICIES_REQUEST.resource)):
-        yield ListRequest("namespaces", "cluster")
+    if "namespaceSelector" in str(evidence.list(POLICIES)):
+        yield NAMESPACES
 
 
 def _components(progress: Progress) -> Iterator[Request]:
@@ -432,16 +412,14 @@ def _components(progress: Progress) -> Iterator[Request]:
     if not progress.troubled:
         return
     if progress.complaints.intersection(UNREACHABLE) or any(c.kind not in WORKLOADS for c in progress.troubled):
-        yield ListRequest("pods", "kube-system")
+        yield SYSTEM_PODS
     nodes = {p.spec.get("nodeName") for case in progress.troubled for p in case.pods}
-    lacks_device = any(
-        "Insufficient" in p.message and "/" in p.message.partition("Insufficient")[2]
-        for c in progress.troubled
-        for p in c.pods
-    )
+    lacks_device = any("/" in p.message.partition("Insufficient")[2] for c in progress.troubled for p in c.pods)
     words = (*(DNS if "unresolved" in progress.complaints else ()), *(("plugin",) if lacks_device else ()))
     pods = [
-        p for p in progress.evidence.list("pods", SYSTEM) if not (is_ready(p) or is_finished(p)) or matches(p, words)
+        p
+        for p in progress.evidence.list("pods", "kube-system")
+        if not (is_ready(p) or is_finished(p)) or matches(p, words)
     ]
     for pod in sorted(pods, key=lambda p: (is_ready(p), p["spec"].get("nodeName") not in nodes))[:1]:
         owner = OWNERS.get(str((controller_of(pod) or {}).get("kind")))
@@ -462,10 +440,7 @@ def _other_namespaces(case: Case) -> list[str]:
 
 def _operators(progress: Progress) -> Iterator[Request]:
     """Custom resources are known by the warnings about them."""
-    warned = (about_of(e) for e in progress.evidence.list("events") if e.get("type") == "Warning")
-    resources = dict.fromkeys(resource_of(o) for o in warned if "." in str(o.get("apiVersion")).partition("/")[0])
-    custom = [r for r in resources if api_resources.by_resource(r) is None]
-    yield from map(ListRequest, custom[:MAX_CUSTOM])
+    yield from _custom(about_of(e) for e in progress.evidence.list("events") if e.get("type") == "Warning")
     lacks_secret = any("secret" in p.message.lower() for case in progress.troubled for p in case.pods) or any(
         e.reason == "FailedMount"
         for case in progress.troubled
@@ -487,7 +462,7 @@ def _server_logs(progress: Progress) -> Iterator[Request]:
     servers = [server for case in progress.troubled for server in _servers(case)]
     yield from _logs(servers, failing=True)
     if progress.complaints & {"migration", "missing-data"}:
-        yield ListRequest("jobs.batch")
+        yield JOBS
     if progress.complaints & {"no-identity", "archive"}:
         yield ListRequest("serviceaccounts")
     yield from _logs(servers)
@@ -504,10 +479,10 @@ def _rest(progress: Progress) -> Iterator[Request]:
     """What rarely matters: further pods and nodes, since one log does not represent all."""
     yield from _logs((c for c in progress.cases if c.kind == "StatefulSet"), pods=3)
     yield from _logs(progress.troubled or progress.cases, pods=2)
-    yield from (ListRequest("configmaps"), POLICIES_REQUEST, ListRequest("horizontalpodautoscalers.autoscaling"))
+    yield from (CONFIG_MAPS, POLICIES_REQUEST, ListRequest("horizontalpodautoscalers.autoscaling"))
     if progress.troubled:
         yield from (ListRequest(r, optional=True) for r in EXPERIMENTS)
-        yield from map(ListRequest, ("persistentvolumeclaims", "resourcequotas", "ingresses.networking.k8s.io"))
+        yield from _lists("persistentvolumeclaims", "resourcequotas", "ingresses.networking.k8s.io")
         yield ListRequest(LEASES, "kube-system")
 
 

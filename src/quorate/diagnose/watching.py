@@ -5,11 +5,10 @@ from collections.abc import Callable, Iterator, Sequence
 
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.from_input import DiagnosisReport
-from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.request import DiagnosisResult
 from quorate.diagnose.target import UnreadTargetError
 from quorate.diagnose.workload import KINDS
-from quorate.kube.clock import SECOND, Duration
+from quorate.kube.clock import SECOND
 from quorate.kube.times import human_duration, time_text
 from quorate.report.output import echo
 from quorate.sources.cluster.connection import ClusterError
@@ -43,9 +42,9 @@ def follow(diagnose: Callable[[], DiagnosisReport], interval: float) -> int:
         if unreachable:
             echo("the cluster responds again", style="warning")
         unreachable = False
-        lines = list(changes(result.diagnoses, new_result.diagnoses))
-        stamp = f"{time_text(new_result.evidence.now)} (+{_span(new_result.evidence.now - began)})"
-        for line in lines:
+        now = new_result.evidence.now
+        stamp = f"{time_text(now)} (+{human_duration(max(0, (now - began) // SECOND * SECOND))})"
+        for line in changes(result.diagnoses, new_result.diagnoses):
             echo(f"{stamp}  {line}")
         if main_cause_changed(result.diagnoses, new_result.diagnoses):
             echo()
@@ -72,37 +71,30 @@ def changes(before: Sequence[Diagnosis], after: Sequence[Diagnosis]) -> Iterator
     old_by_key = {(d.kind, d.namespace, d.name): d for d in before}
     for new in after:
         old = old_by_key.pop((new.kind, new.namespace, new.name), None)
-        if old is None:
-            if new.verdict != "healthy":
-                yield f"{new.title}: {new.verdict}: {new.headline}"
-            continue
-        if new.verdict != old.verdict:
-            yield f"{new.title}: {new.verdict}, was {old.verdict}" + (
-                f": {new.headline}" if new.verdict in ("healthy", "progressing") else ""
-            )
-        if new.blast_radius.text() != old.blast_radius.text() and new.verdict != "healthy":
-            yield f"{new.title}: {new.blast_radius.text()}"
-        summaries, old_summaries = {s.message for s in new.symptoms}, {s.message for s in old.symptoms}
-        yield from (f"{new.title}: {s.message}" for s in new.symptoms if s.message not in old_summaries)
-        if new.verdict != "healthy":
-            yield from (f"{new.title}: no longer: {s.message}" for s in old.symptoms if s.message not in summaries)
-        causes, old_causes = _causes(new), _causes(old)
-        yield from (f"{new.title}: found: {f.title}: {f.sentence}" for c, f in causes.items() if c not in old_causes)
-        if new.verdict != "healthy":
-            yield from (f"{new.title}: no longer: {f.title}" for c, f in old_causes.items() if c not in causes)
+        yield from (f"{new.title}: {change}" for change in _changes_of(old, new))
     for deleted in old_by_key.values():
         yield f"{deleted.title}: deleted"
+
+
+def _changes_of(old: Diagnosis | None, new: Diagnosis) -> Iterator[str]:
+    is_healthy = new.verdict == "healthy"
+    if old is None:
+        yield from () if is_healthy else [f"{new.verdict}: {new.headline}"]
+        return
+    if new.verdict != old.verdict:
+        headline = f": {new.headline}" if new.verdict in ("healthy", "progressing") else ""
+        yield f"{new.verdict}, was {old.verdict}{headline}"
+    if new.blast_radius.text() != old.blast_radius.text() and not is_healthy:
+        yield new.blast_radius.text()
+    symptoms, old_symptoms = ([s.message for s in d.symptoms] for d in (new, old))
+    yield from (s for s in symptoms if s not in old_symptoms)
+    yield from (f"no longer: {s}" for s in old_symptoms if s not in symptoms and not is_healthy)
+    causes, old_causes = ({f.cause: f for f in d.findings if f.severity == "problem"} for d in (new, old))
+    yield from (f"found: {f.title}: {f.sentence}" for c, f in causes.items() if c not in old_causes)
+    yield from (f"no longer: {f.title}" for c, f in old_causes.items() if c not in causes and not is_healthy)
 
 
 def main_cause_changed(before: Sequence[Diagnosis], after: Sequence[Diagnosis]) -> bool:
     """Whether the main cause of a workload has changed, and with it the advice."""
     old_causes = {(d.label, d.namespace, d.first.cause) for d in before if d.first is not None}
     return any((d.label, d.namespace, d.first.cause) not in old_causes for d in after if d.first is not None)
-
-
-def _causes(diagnosis: Diagnosis) -> dict[str, Hypothesis]:
-    return {f.cause: f for f in diagnosis.findings if f.severity == "problem"}
-
-
-def _span(time_: Duration) -> str:
-    return human_duration(max(0, time_ // SECOND * SECOND))

@@ -29,7 +29,6 @@ ROLLED_OUT = ("Deployment", "StatefulSet", "DaemonSet")
 """The kinds that replace their pods when their template changes."""
 
 ALONE = {"Pod": "pods", "PersistentVolumeClaim": "persistentvolumeclaims"}
-CERTIFICATE_REQUESTS = "certificatesigningrequests.certificates.k8s.io"
 OTHERS = {
     "Service": "services",
     "Ingress": "ingresses.networking.k8s.io",
@@ -40,7 +39,7 @@ OTHERS = {
     "Namespace": "namespaces",
     "PersistentVolume": "persistentvolumes",
     "APIService": "apiservices.apiregistration.k8s.io",
-    "CertificateSigningRequest": CERTIFICATE_REQUESTS,
+    "CertificateSigningRequest": "certificatesigningrequests.certificates.k8s.io",
     "ValidatingWebhookConfiguration": "validatingwebhookconfigurations.admissionregistration.k8s.io",
     "MutatingWebhookConfiguration": "mutatingwebhookconfigurations.admissionregistration.k8s.io",
 }

@@ -50,7 +50,6 @@ def leader_of(case: Case, component: str) -> Leader | None:
 _CONTROLLERS = ("statefulset", "deployment", "daemonset", "replicaset", "job", "cronjob", "node", "persistentvolume")
 MANAGER_CONTROLLERS = frozenset(f"{name}-controller" for name in _CONTROLLERS)
 """Controllers of the controller manager, by the names in their events."""
-WATCHED = {"StatefulSet": "statefulsets.apps", "Deployment": "deployments.apps", "DaemonSet": "daemonsets.apps"}
 
 
 def unobserved_for(case: Case) -> Duration | None:

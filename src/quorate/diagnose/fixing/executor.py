@@ -1,15 +1,27 @@
-"""The plan of --fix, its execution and its result. Each step first checks that its object has not changed."""
+"""The plan of --fix, its execution and its result. Each step first checks that its object has not changed.
+
+No step deletes without a grace period, removes a finalizer, or deletes a PVC unless the user asks: see `forbidden_reason`.
+"""
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from difflib import unified_diff
-from typing import Any, Literal, assert_never
+from typing import Any, Literal
 
 from quorate.checks.resources import CLAIMS, VOLUMES
 from quorate.kube import Obj, go_yaml
 from quorate.kube.budgets import BUDGETS
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.objects import generation_of, metadata_of, spec_of, status_of, without
+from quorate.kube.objects import (
+    annotations_of,
+    generation_of,
+    metadata_of,
+    non_empty,
+    owners_of,
+    spec_of,
+    status_of,
+    without,
+)
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.times import human_duration
 from quorate.model.disruption import WITH_PODS, gate
@@ -17,10 +29,6 @@ from quorate.model.evidence import Evidence, collect
 from quorate.model.fix import Action, Create, Delete, Evict, ObjectRef, Patch, Wait
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
-
-# The plan of --fix: the actions of a fix, each with what must hold when it is sent.
-#
-# No step deletes without a grace period, removes a finalizer, or deletes a PVC unless the user asks: see `forbidden_reason`.
 
 
 class RemedyError(Exception):
@@ -48,7 +56,6 @@ class PlanStep:
     action: Request | Wait
     expected: Obj | None = field(default=None, hash=False)
     unready: bool = False
-
     wait_for_budget: bool = False
 
 
@@ -67,9 +74,6 @@ class Plan:
     def of(cls, summary: str, action: Request, expected: Obj, *risks: str) -> "Plan":
         """Return the plan with one step."""
         return cls(summary, (PlanStep(summary, action, expected),), risks)
-
-
-# Actions that no remedy may execute. Every step is checked before it is sent.
 
 
 CLAIM_REMEDY = "remove-claim"
@@ -92,8 +96,6 @@ def forbidden_reason(remedy: str, action: Action) -> str | None:
         case Create(ref, obj):
             if metadata_of(obj).get("ownerReferences"):
                 return f"{ref.argument} belongs to a controller that creates it"
-        case _:
-            pass
     return None
 
 
@@ -102,20 +104,14 @@ def _touches_finalizers(op: dict[str, Any]) -> bool:
     return path.startswith("/metadata/finalizers") or path in ("", "/metadata")
 
 
-# Show changes as a unified diff of YAML, without the fields that the API server manages.
-
 SERVER_FIELDS = ("managedFields", "resourceVersion", "generation", "uid", "creationTimestamp", "selfLink")
 
 
 def diff(old: Obj | None, new: Obj | None) -> str:
-    """Return the diff; "" without changes. A deleted object takes one line."""
-    if old is None and new is None:
-        return ""
-    obj = new or old or {}
-    label = ObjectRef.of(obj).argument
+    """Return a unified diff of YAML, without the fields that the server manages. A deleted object takes one line."""
     if new is None:
-        uid = (old or {}).get("metadata", {}).get("uid")
-        return f"- {label} (uid {uid})\n"
+        return "" if old is None else f"- {ObjectRef.of(old).argument} (uid {old['metadata'].get('uid')})\n"
+    label = ObjectRef.of(new).argument
     lines = unified_diff(_lines(old), _lines(new), f"{label} before", f"{label} after", n=2, lineterm="")
     return "\n".join(lines) + ("\n" if old != new else "")
 
@@ -123,17 +119,11 @@ def diff(old: Obj | None, new: Obj | None) -> str:
 def _lines(obj: Obj | None) -> list[str]:
     if obj is None:
         return []
-    meta = without(obj["metadata"], *SERVER_FIELDS)
-    annotations = {k: v for k, v in (meta.get("annotations") or {}).items() if "last-applied-configuration" not in k}
-    if annotations:
-        meta["annotations"] = annotations
-    else:
-        meta.pop("annotations", None)
-    shown = {**without(obj, "metadata", "status"), "metadata": meta}
+    annotations = {k: v for k, v in annotations_of(obj).items() if "last-applied-configuration" not in k}
+    meta = without(obj["metadata"], "annotations", *SERVER_FIELDS) | non_empty(annotations=annotations)
+    shown = {**without(obj, "status"), "metadata": meta}
     return go_yaml.dump(shown, sort_keys=True, width=1000).splitlines()
 
-
-# Detect changes of an object since its diagnosis. A fix must not act on another state than the diagnosed one.
 
 CONTROLLER_FIELDS = {"Node": ("taints", "podCIDR", "podCIDRs", "providerID"), "PersistentVolumeClaim": ("volumeName",)}
 """Fields of a spec that controllers set."""
@@ -144,42 +134,30 @@ def find_drift(old: Obj, new: Obj | None) -> str | None:
     label = ObjectRef.of(old).argument
     if new is None:
         return f"{label} was deleted after the diagnosis"
-    meta, old_meta = new["metadata"], old["metadata"]
-    if meta.get("uid") != old_meta.get("uid"):
+    if new["metadata"].get("uid") != old["metadata"].get("uid"):
         return f"{label} was deleted and re-created after the diagnosis"
-    if meta.get("deletionTimestamp") and not old_meta.get("deletionTimestamp"):
+    if is_terminating(new) and not is_terminating(old):
         return f"{label} has started terminating since the diagnosis"
-    if (meta.get("ownerReferences") or []) != (old_meta.get("ownerReferences") or []):
+    if owners_of(new) != owners_of(old):
         return f"{label} has changed owners since the diagnosis"
     ignored = CONTROLLER_FIELDS.get(old["kind"], ())
-    old_spec, new_spec = ({k: v for k, v in spec_of(o).items() if k not in ignored} for o in (old, new))
+    old_spec, new_spec = (without(spec_of(o), *ignored) for o in (old, new))
     if old_spec != new_spec:
         parts = ", ".join(sorted(k for k in old_spec.keys() | new_spec.keys() if old_spec.get(k) != new_spec.get(k)))
         return f"{label} has changed since it was diagnosed (spec: {parts}): run the command again"
     return None
 
 
-# The conditions that a fix can wait for.
-
-
 def is_met(wait: Wait, obj: Obj | None) -> bool:
-    """Whether the condition is met. `now` is the present object, or None."""
-    match wait.until:
-        case "gone":
-            return obj is None or obj["metadata"].get("uid") != wait.uid
-        case "observed":
-            if obj is None:
-                return False
-            observed = status_of(obj).get("observedGeneration") or 0
-            return int(observed) >= int(generation_of(obj))
-        case "replaced":
-            if obj is None or obj["metadata"].get("uid") == wait.uid:
-                return False
-            return is_ready(obj) and not is_terminating(obj)
-        case "ready" | "rolled-out":
-            raise NotImplementedError(f"no remedy waits until a workload is {wait.until}")
-        case _:
-            assert_never(wait.until)
+    """Whether the object, None if it does not exist, meets the condition."""
+    if wait.until not in CONDITION_TEXTS:
+        raise NotImplementedError(f"no remedy waits until a workload is {wait.until}")
+    if obj is None:
+        return wait.until == "gone"
+    if wait.until == "observed":
+        return int(status_of(obj).get("observedGeneration") or 0) >= int(generation_of(obj))
+    is_new: bool = obj["metadata"].get("uid") != wait.uid
+    return is_new and (wait.until == "gone" or (is_ready(obj) and not is_terminating(obj)))
 
 
 CONDITION_TEXTS = {
@@ -188,11 +166,6 @@ CONDITION_TEXTS = {
     "replaced": "to be replaced and ready",
 }
 
-
-# Execute a fix. Each step first checks that its object has not changed since the diagnosis and that the step is still safe.
-#
-# preview   what each step would change, by a server-side dry run
-# execute   the steps in order, up to the first that fails
 
 State = Literal["would", "done", "failed", "left"]
 """would: the dry run succeeded. failed: the step failed and ended the fix. left: not executed, because an earlier step failed."""
@@ -254,8 +227,7 @@ def _dry_run(fix: Plan, step: PlanStep, writer: ClusterWriter, deleted: set[Obje
     old = _current_object(fix, step, writer, step.expected)
     if not step.wait_for_budget:
         _check_disruption(step, writer)
-    uid, version = _preconditions(step, old)
-    new = _send(step, writer, uid, version, True)
+    new = _send(step, writer, old, dry_run=True)
     return diff(old, None if isinstance(action, Delete | Evict) else new)
 
 
@@ -290,8 +262,7 @@ def _execute_step(
         _wait_for(action, writer, until)
         return ""
     if isinstance(action, Create):
-        reason = forbidden_reason(fix.remedy, action)
-        if reason is not None:
+        if reason := forbidden_reason(fix.remedy, action):
             raise StepError(reason)
         return diff(None, writer.send(action, "", "", False))
     # Compare with what this fix has written itself.
@@ -300,9 +271,8 @@ def _execute_step(
         old = _current_object(fix, step, writer, expected)
         if not _wait_until_allowed(step, writer, old, until):
             old = _current_object(fix, step, writer, expected)
-        uid, version = _preconditions(step, old)
         try:
-            new = _send_with_retry(step, writer, uid, version, until)
+            new = _send_with_retry(step, writer, old, until)
         except RequestError as error:
             if error.code == 409 and isinstance(action, Patch) and attempt + 1 < MAX_PATCH_TRIES:
                 continue
@@ -316,26 +286,16 @@ def _execute_step(
 
 def _current_object(fix: Plan, step: PlanStep, writer: ClusterWriter, expected: Obj | None) -> Obj:
     """Return the present object. Raises StepError if it has changed since the diagnosis or the step no longer applies."""
-    reason = forbidden_reason(fix.remedy, step.action)
-    if reason is not None:
+    if reason := forbidden_reason(fix.remedy, step.action):
         raise StepError(f"never done automatically: {reason}")
     obj = writer.read(step.action.ref)
-    if expected is not None:
-        change = find_drift(expected, obj)
-        if change is not None:
-            raise StepError(change)
+    if expected is not None and (change := find_drift(expected, obj)):
+        raise StepError(change)
     if obj is None:
         raise StepError(f"{step.action.ref.argument} does not exist")
     if step.unready and is_ready(obj):
         raise StepError(f"{step.action.ref.argument} has become ready since it was diagnosed")
     return obj
-
-
-def _preconditions(step: PlanStep, obj: Obj) -> tuple[str, str]:
-    """Return the preconditions (uid, resourceVersion). For a pod only the uid, since its status changes all the time."""
-    meta = obj["metadata"]
-    version = "" if step.action.ref.resource == "pods" else str(meta.get("resourceVersion") or "")
-    return str(meta.get("uid") or ""), version
 
 
 def _check_disruption(step: PlanStep, writer: ClusterWriter) -> None:
@@ -369,23 +329,24 @@ def _wait_until_allowed(step: PlanStep, writer: ClusterWriter, pod: Obj, until: 
         obj = writer.read(step.action.ref)
         if obj is None or obj["metadata"].get("uid") != pod["metadata"].get("uid"):
             raise StepError(f"{step.action.ref.argument} disappeared during the wait")
-        pod = obj
 
 
-def _send_with_retry(step: PlanStep, writer: ClusterWriter, uid: str, version: str, until: Instant) -> Obj:
+def _send_with_retry(step: PlanStep, writer: ClusterWriter, old: Obj, until: Instant) -> Obj:
     while True:
         try:
-            return _send(step, writer, uid, version, False)
+            return _send(step, writer, old, dry_run=False)
         except RequestError as error:
             if not (step.wait_for_budget and error.code == TOO_MANY_REQUESTS) or writer.now >= until:
                 raise
         writer.wait(POLL_INTERVAL)
 
 
-def _send(step: PlanStep, writer: ClusterWriter, uid: str, version: str, dry_run: bool) -> Obj:
+def _send(step: PlanStep, writer: ClusterWriter, old: Obj, dry_run: bool) -> Obj:
+    """Send the step if the object is still `old`. Of a pod only the uid counts, since its status changes all the time."""
     assert not isinstance(step.action, Wait)
+    version = "" if step.action.ref.resource == "pods" else old["metadata"].get("resourceVersion")
     try:
-        return writer.send(step.action, uid, version, dry_run)
+        return writer.send(step.action, old["metadata"].get("uid") or "", version or "", dry_run)
     except RequestError as error:
         if error.code:
             raise
@@ -403,8 +364,6 @@ def _wait_for(action: Wait, writer: ClusterWriter, until: Instant) -> None:
             )
         writer.wait(POLL_INTERVAL)
 
-
-# The result of --fix.
 
 FixState = Literal["needless", "refused", "planned", "declined", "failed", "partly", "done", "fixed"]
 """needless: nothing is wrong. refused: nothing was done, see the message. planned: --dry-run. declined: the user said no.
@@ -444,12 +403,6 @@ class FixResult:
     @property
     def exit_code(self) -> int:
         """0: healthy now. 1: a problem remains. 2: the fix was refused or failed."""
-        match self.state:
-            case "needless" | "fixed":
-                return 0
-            case "planned" | "declined":
-                return 0 if self.before in ("healthy", "progressing") else 1
-            case "done":
-                return 1
-            case _:
-                return 2
+        if self.state in ("planned", "declined"):
+            return 0 if self.before in ("healthy", "progressing") else 1
+        return {"needless": 0, "fixed": 0, "done": 1}.get(self.state, 2)

@@ -1,8 +1,8 @@
 """The remedies of --fix. Each only plans, and raises RemedyError if it does not apply: executor.py executes."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import reduce
 from typing import Any
 
@@ -11,7 +11,7 @@ from quorate.checks.resources import AUTOSCALERS, BUDGETS, CLASSES, VOLUMES
 from quorate.diagnose.advice.following import come_back_unchanged, reached_too_late
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.cluster.autoscaling import target_of
-from quorate.diagnose.fixing.executor import MissingValueError, Plan, PlanStep, RemedyError
+from quorate.diagnose.fixing.executor import SERVER_FIELDS, MissingValueError, Plan, PlanStep, RemedyError
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.rollouts import (
     KINDS_WITH_REVISIONS,
@@ -30,9 +30,11 @@ from quorate.kube.objects import (
     containers_in,
     controller_of,
     field_at,
+    key_text,
     label_of,
     metadata_of,
     name_of,
+    non_empty,
     owners_of,
     spec_of,
     status_of,
@@ -76,12 +78,6 @@ class RemedyContext:
         """Return a parameter; "" if it was not given."""
         return str(self.parameters.get(key, ""))
 
-    def workload(self, *kinds: str) -> Obj:
-        """Return the workload of the case. Raises RemedyError if it is of another kind."""
-        if self.case.kind not in kinds:
-            raise RemedyError(f"{self.case.resource} is a {self.case.kind}: this is for a {' or '.join(kinds)}")
-        return self.case.obj
-
     def pod(self) -> PodState:
         """Return the pod that the remedy is for, which a controller would create again."""
         name = self.chosen("Pod", "pod")
@@ -114,7 +110,7 @@ class RemedyContext:
         raise RemedyError(f"--param {key}={value}: not a quantity (write it like 512Mi, 20Gi or 250m)")
 
 
-Planner = Callable[[RemedyContext], Plan]
+Planner = Callable[[Case, RemedyContext], Plan]
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,26 +119,37 @@ class RemedyKind:
 
     parameters   the names that --param accepts, with descriptions; "*" accepts any name
     needs        lists to request in addition to those of the diagnosis
+    kinds        the workloads that it is for; all if empty
     """
 
     id: str
     title: str
     parameters: dict[str, str]
     needs: tuple[ListRequest, ...]
+    kinds: Collection[str]
     plan: Planner
+
+    def plan_for(self, case: Case, target: str, parameters: dict[str, Any]) -> Plan:
+        if self.kinds and case.kind not in self.kinds:
+            raise RemedyError(f"{case.resource} is a {case.kind}: this is for a {' or '.join(self.kinds)}")
+        return replace(self.plan(case, RemedyContext(case, target, parameters)), remedy=self.id)
 
 
 REMEDIES: dict[str, RemedyKind] = {}
-TO_REVISION = {"to": "the revision's number (kubectl rollout history) or name; default: the last healthy one"}
+NODES = ListRequest("nodes", "cluster")
+TO_REVISION = "the revision's number (kubectl rollout history) or name; default: the last healthy one"
 ONLY_THE_TEMPLATE = "a rollback restores only the template: replicas, strategy and data stay as they are"
 
 
 def _remedy(
-    id: str, parameters: dict[str, str] | None = None, needs: tuple[ListRequest, ...] = ()
+    *kinds: str, needs: tuple[ListRequest, ...] = (), fields: dict[str, str] | None = None, **parameters: str
 ) -> Callable[[Planner], Planner]:
+    """Register a remedy under the name of its function, with hyphens. `fields`: parameters whose names are no keywords."""
+
     def register(plan: Planner) -> Planner:
+        id = plan.__name__.lstrip("_").replace("_", "-")
         title = str(plan.__doc__).splitlines()[0].rstrip(".")
-        REMEDIES[id] = RemedyKind(id, title, parameters or {}, needs, plan)
+        REMEDIES[id] = RemedyKind(id, title, fields or parameters, needs, kinds, plan)
         return plan
 
     return register
@@ -183,11 +190,9 @@ def _delete_blocking_pods(case: Case, keep: str = "") -> Iterator[PlanStep]:
         yield PlanStep(summary, case.delete_pod(pod.name), pod.pod, unready=True)
 
 
-@_remedy("undo", TO_REVISION)
-def _plan_undo(context: RemedyContext) -> Plan:
+@_remedy(*KINDS_WITH_REVISIONS, to=TO_REVISION)
+def _undo(case: Case, context: RemedyContext) -> Plan:
     """Roll back to an earlier revision."""
-    case = context.case
-    context.workload(*KINDS_WITH_REVISIONS)
     if case.kind == "Deployment" and case.spec.get("paused"):
         raise RemedyError(f"{case.resource} is paused: nothing would be rolled out; resume it first (--remedy resume)")
     if case.ordered and any(not p.is_healthy and p.stage not in ("terminating", "lost") for p in case.pods):
@@ -209,15 +214,13 @@ def _plan_undo(context: RemedyContext) -> Plan:
     )
 
 
-@_remedy("fix-then-delete", TO_REVISION)
-def _plan_fix_then_delete(context: RemedyContext) -> Plan:
+@_remedy("StatefulSet", "DaemonSet", to=TO_REVISION)
+def _fix_then_delete(case: Case, context: RemedyContext) -> Plan:
     """Roll back to an earlier revision, then delete the pods that block it.
 
     An ordered StatefulSet waits for such a pod before it replaces any, so a rollback alone has no effect. If the pod is
     deleted before the rollback, the new one fails too.
     """
-    case = context.case
-    context.workload("StatefulSet", "DaemonSet")
     to = _revision(context)
     deletions = tuple(_delete_blocking_pods(case, to.hash))
     if not deletions:
@@ -231,41 +234,27 @@ def _plan_fix_then_delete(context: RemedyContext) -> Plan:
     )
 
 
-@_remedy("pause")
-def _plan_pause(context: RemedyContext) -> Plan:
+@_remedy("Deployment")
+def _pause(case: Case, context: RemedyContext) -> Plan:
     """Pause the rollout."""
-    obj = context.workload("Deployment")
-    if obj["spec"].get("paused"):
-        raise RemedyError(f"{context.case.resource} is already paused")
-    summary = f"pause {context.case.resource}"
-    return Plan.of(
-        summary,
-        Patch(context.case.ref, {"spec": {"paused": True}}),
-        obj,
-        "pods that fail are still replaced, but changes of the template are not rolled out until you resume it",
-    )
+    if case.spec.get("paused"):
+        raise RemedyError(f"{case.resource} is already paused")
+    risk = "pods that fail are still replaced, but changes of the template are not rolled out until you resume it"
+    return Plan.of(f"pause {case.resource}", Patch(case.ref, {"spec": {"paused": True}}), case.obj, risk)
 
 
-@_remedy("resume")
-def _plan_resume(context: RemedyContext) -> Plan:
+@_remedy("Deployment")
+def _resume(case: Case, context: RemedyContext) -> Plan:
     """Resume the rollout."""
-    obj = context.workload("Deployment")
-    if not obj["spec"].get("paused"):
-        raise RemedyError(f"{context.case.resource} is not paused")
-    summary = f"resume {context.case.resource}"
-    return Plan.of(
-        summary,
-        Patch(context.case.ref, {"spec": {"paused": None}}),
-        obj,
-        "all changes made while it was paused are rolled out at once",
-    )
+    if not case.spec.get("paused"):
+        raise RemedyError(f"{case.resource} is not paused")
+    risk = "all changes made while it was paused are rolled out at once"
+    return Plan.of(f"resume {case.resource}", Patch(case.ref, {"spec": {"paused": None}}), case.obj, risk)
 
 
-@_remedy("partition", {"to": "the lowest ordinal that is updated; 0 updates all"})
-def _plan_partition(context: RemedyContext) -> Plan:
+@_remedy("StatefulSet", to="the lowest ordinal that is updated; 0 updates all")
+def _partition(case: Case, context: RemedyContext) -> Plan:
     """Set the partition."""
-    case = context.case
-    obj = context.workload("StatefulSet")
     if case.strategy != "RollingUpdate":
         raise RemedyError(f"{case.resource} has the strategy {case.strategy}: a partition is for RollingUpdate")
     to = context.number("ordinal", case.partition)
@@ -284,19 +273,17 @@ def _plan_partition(context: RemedyContext) -> Plan:
     else:
         risks = ["updated pods stay updated; once deleted, those below the partition come back on the old revision"]
     summary = f"set the partition of {case.resource} from {case.partition} to {to}"
-    return Plan.of(summary, Patch(case.ref, body), obj, *risks)
+    return Plan.of(summary, Patch(case.ref, body), case.obj, *risks)
 
 
-@_remedy("scale", {"to": "how many replicas"}, needs=(ListRequest(AUTOSCALERS),))
-def _plan_scale(context: RemedyContext) -> Plan:
+@_remedy("StatefulSet", "Deployment", "ReplicaSet", to="how many replicas", needs=(ListRequest(AUTOSCALERS),))
+def _scale(case: Case, context: RemedyContext) -> Plan:
     """Change the number of replicas."""
-    case = context.case
-    obj = context.workload("StatefulSet", "Deployment", "ReplicaSet")
     to = context.number("replicas", case.desired)
     if to == case.desired:
         raise RemedyError(f"{case.resource} already has {to} replicas")
-    if reason := _autoscaled(case):
-        raise RemedyError(reason)
+    if scaler := _autoscaler(case):
+        raise RemedyError(f"{scaler} sets the replicas of {case.resource}: change its limits instead")
     risks = []
     if case.kind == "StatefulSet" and to < case.desired:
         risks.append("remove the members from the cluster first, or the others count them as failed")
@@ -305,23 +292,25 @@ def _plan_scale(context: RemedyContext) -> Plan:
     if to > case.desired:
         risks.append("the new pods need node capacity and quota")
     summary = f"scale {case.resource} from {case.desired} to {to}"
-    return Plan.of(summary, scale(case.ref, to), obj, *risks)
+    return Plan.of(summary, scale(case.ref, to), case.obj, *risks)
 
 
-def _autoscaled(case: Case) -> str | None:
+def _autoscaler(case: Case) -> str | None:
     """Find an autoscaler by its object, or by its writes through the scale subresource."""
     for scaler in case.evidence.list(AUTOSCALERS, case.namespace):
         if target_of(scaler) == (case.kind, case.name):
-            return f"autoscaler {name_of(scaler)} sets the replicas of {case.resource}: change its limits instead"
+            return f"autoscaler {name_of(scaler)}"
     for write in managed_fields_of(case.obj):
         if write.subresource == "scale" and write.manager in ("kube-controller-manager", "keda", "keda-operator"):
-            return f"an autoscaler sets the replicas of {case.resource}: change its limits instead"
+            return "an autoscaler"
     return None
 
 
 @_remedy(
-    "resources",
-    {
+    "StatefulSet",
+    "Deployment",
+    "DaemonSet",
+    fields={
         "container": "which one, if there are several",
         "memory": "its memory limit",
         "cpu": "its CPU limit",
@@ -329,10 +318,8 @@ def _autoscaled(case: Case) -> str | None:
         "requests.cpu": "its CPU request",
     },
 )
-def _plan_resources(context: RemedyContext) -> Plan:
+def _resources(case: Case, context: RemedyContext) -> Plan:
     """Set a container's resources."""
-    case = context.case
-    obj = context.workload("StatefulSet", "Deployment", "DaemonSet")
     index, container = _container(context)
     present: Obj = container.get("resources") or {}
     amounts = {
@@ -352,7 +339,7 @@ def _plan_resources(context: RemedyContext) -> Plan:
             raise RemedyError(
                 f"{container['name']} would request {requests[name]} of {name}, more than its limit of {amount}"
             )
-    new = {**present, **({"limits": limits} if limits else {}), **({"requests": requests} if requests else {})}
+    new = present | non_empty(limits=limits, requests=requests)
     if new == present:
         raise RemedyError(f"{container['name']} already has these values")
     if come_back_unchanged(case) or reached_too_late(case):
@@ -364,7 +351,7 @@ def _plan_resources(context: RemedyContext) -> Plan:
     summary = f"give container {container['name']} of {case.resource} " + ", ".join(
         f"{k}={v}" for k, v in amounts.items()
     )
-    step = PlanStep(summary, Patch(case.ref, body, "json"), obj)
+    step = PlanStep(summary, Patch(case.ref, body, "json"), case.obj)
     return Plan(summary, (step, *_delete_blocking_pods(case)), ("all its pods are replaced, one at a time",))
 
 
@@ -386,59 +373,53 @@ def _amounts_text(amounts: Obj | None) -> str:
     return ", ".join(f"{k} {v}" for k, v in sorted((amounts or {}).items())) or "none"
 
 
-GONE = ("uid", "resourceVersion", "generation", "creationTimestamp", "managedFields", "selfLink", "deletionTimestamp")
-IDENTITY = ("spec.selector", "spec.template.metadata.labels")
-
-
 @_remedy(
-    "recreate",
-    {"*": "a field and its new value, e.g. spec.podManagementPolicy=Parallel; in a list spec.LIST.NAME.FIELD"},
+    "StatefulSet",
+    "Deployment",
+    "DaemonSet",
+    fields={"*": "a field and its new value, e.g. spec.podManagementPolicy=Parallel; in a list spec.LIST.NAME.FIELD"},
 )
-def _plan_recreate(context: RemedyContext) -> Plan:
+def _recreate(case: Case, context: RemedyContext) -> Plan:
     """Re-create the workload without deleting its pods."""
-    case = context.case
-    obj = context.workload("StatefulSet", "Deployment", "DaemonSet")
-    meta = obj["metadata"]
+    meta = case.obj["metadata"]
     if not context.parameters:
         raise MissingValueError("specify the change: --param spec.FIELD=VALUE, e.g. spec.podManagementPolicy=Parallel")
     if meta.get("finalizers"):
         raise RemedyError(
             f"{case.resource} has finalizers ({', '.join(meta['finalizers'])}): their controllers have to remove them first"
         )
-    retention = case.spec.get("persistentVolumeClaimRetentionPolicy") or {}
-    if retention.get("whenDeleted") == "Delete":
+    if field_at(case.spec, "persistentVolumeClaimRetentionPolicy").get("whenDeleted") == "Delete":
         raise RemedyError(
             f"{case.resource} deletes its PVCs when it is deleted (persistentVolumeClaimRetentionPolicy.whenDeleted is Delete): "
             "set that to Retain first"
         )
-    spec: Obj = obj["spec"]
+    spec: Obj = case.spec
     for path, value in context.parameters.items():
-        if not path.startswith("spec.") or path.startswith(IDENTITY):
-            raise RemedyError(
-                f"--param {path}: {'its pods would be orphaned' if path.startswith(IDENTITY) else 'only fields under spec can be changed'}"
-            )
+        if path.startswith(("spec.selector", "spec.template.metadata.labels")):
+            raise RemedyError(f"--param {path}: its pods would be orphaned")
+        if not path.startswith("spec."):
+            raise RemedyError(f"--param {path}: only fields under spec can be changed")
         spec = _set(spec, path.split(".")[1:], _value(value), path)
-    if spec == obj["spec"]:
+    if spec == case.spec:
         raise RemedyError(f"{case.resource} already has these values")
-    new = {"apiVersion": obj["apiVersion"], "kind": obj["kind"], "metadata": without(meta, *GONE), "spec": spec}
-    ref = ObjectRef.of(obj)
+    new = {
+        "apiVersion": case.obj["apiVersion"],
+        "kind": case.obj["kind"],
+        "metadata": without(meta, "deletionTimestamp", *SERVER_FIELDS),
+        "spec": spec,
+    }
+    ref, name = case.ref, case.resource
     changes = ", ".join(f"{p} = {v}" for p, v in context.parameters.items())
-    return Plan(
-        f"re-create {case.resource} without deleting its pods, with {changes}",
-        (
-            PlanStep(
-                f"delete {case.resource} alone: its pods and PVCs stay (--cascade=orphan)",
-                Delete(ref, orphan=True),
-                obj,
-            ),
-            PlanStep(f"wait until {case.resource} is gone", Wait(ref, "gone", meta["uid"])),
-            PlanStep(f"re-create {case.resource} with {changes}", Create(ref, new)),
-        ),
-        (
-            "until it is re-created, failed pods are not replaced",
-            "revisions that the new object does not adopt are lost from its history",
-        ),
+    steps = (
+        PlanStep(f"delete {name} alone: its pods and PVCs stay (--cascade=orphan)", Delete(ref, orphan=True), case.obj),
+        PlanStep(f"wait until {name} is gone", Wait(ref, "gone", meta["uid"])),
+        PlanStep(f"re-create {name} with {changes}", Create(ref, new)),
     )
+    risks = (
+        "until it is re-created, failed pods are not replaced",
+        "revisions that the new object does not adopt are lost from its history",
+    )
+    return Plan(f"re-create {name} without deleting its pods, with {changes}", steps, risks)
 
 
 def _value(text: Any) -> Any:
@@ -468,15 +449,13 @@ def _set(tree: Obj, path: list[str], value: Any, whole: str) -> Obj:
     return {**tree, head: _set(child or {}, rest, value, whole)}
 
 
-@_remedy("start-together")
-def _plan_start_together(context: RemedyContext) -> Plan:
+@_remedy("StatefulSet")
+def _start_together(case: Case, context: RemedyContext) -> Plan:
     """Start the pods of a StatefulSet in parallel and publish their addresses.
 
     Members that form a cluster wait for each other. Under OrderedReady the second pod is not created before the first is ready.
     Without publishNotReadyAddresses no pod has a DNS name before it is ready. So both have to change.
     """
-    case = context.case
-    context.workload("StatefulSet")
     name = str(case.spec.get("serviceName") or "")
     service = context.object("Service", "service", name)
     steps: list[PlanStep] = []
@@ -488,7 +467,7 @@ def _plan_start_together(context: RemedyContext) -> Plan:
         steps.append(PlanStep(summaries[0], change, service))
         risks = (f"clients that resolve {name} also get pods that are not ready",)
     if case.ordered:
-        recreation = _plan_recreate(RemedyContext(case, context.target, {"spec.podManagementPolicy": "Parallel"}))
+        recreation = REMEDIES["recreate"].plan_for(case, context.target, {"spec.podManagementPolicy": "Parallel"})
         summaries.append(recreation.summary)
         steps += recreation.steps
         risks += (*recreation.risks, "a Parallel StatefulSet starts and stops pods without waiting for each other")
@@ -497,13 +476,13 @@ def _plan_start_together(context: RemedyContext) -> Plan:
     return Plan("; ".join(summaries), tuple(steps), risks)
 
 
-@_remedy("delete-pod", {"pod": "its name"})
-def _plan_delete_pod(context: RemedyContext) -> Plan:
+@_remedy(pod="its name")
+def _delete_pod(case: Case, context: RemedyContext) -> Plan:
     """Delete a pod.
 
     With the strategy OnDelete it replaces all pods of an older revision, one at a time, and waits for each to be ready.
     """
-    case, pod = context.case, context.pod()
+    pod = context.pod()
     uid, revision = context.parameters.get("uid"), context.parameters.get("revision")
     if "pod" not in context.parameters and uid and pod.pod["metadata"].get("uid") != uid:
         raise RemedyError(f"{pod.name} was replaced after the diagnosis")
@@ -515,13 +494,10 @@ def _plan_delete_pod(context: RemedyContext) -> Plan:
         return _drift(case)
     summary = f"delete {pod.name}, of {case.resource}"
     step = PlanStep(summary, Delete(ObjectRef.of(pod.pod)), pod.pod, unready=not pod.is_healthy)
-    return Plan(summary, (step,), _risks(case, pod))
-
-
-def _risks(case: Case, pod: PodState) -> tuple[str, ...]:
+    risk = "the new pod has the same template: if that is the cause, it fails too"
     if case.update_hash and not case.updated(pod):
-        return (f"the new pod runs {case.update_hash}: it fails too if that template is wrong",)
-    return ("the new pod has the same template: if that is the cause, it fails too",)
+        risk = f"the new pod runs {case.update_hash}: it fails too if that template is wrong"
+    return Plan(summary, (step,), (risk,))
 
 
 def _drift(case: Case) -> Plan:
@@ -543,16 +519,16 @@ def _drift(case: Case) -> Plan:
     return Plan(summary, tuple(steps), ("check that the members are in sync: the fix only waits until they are ready",))
 
 
-@_remedy("evict-pod", {"pod": "its name"})
-def _plan_evict_pod(context: RemedyContext) -> Plan:
+@_remedy(pod="its name")
+def _evict_pod(case: Case, context: RemedyContext) -> Plan:
     """Evict a pod."""
     pod = context.pod()
-    summary = f"evict {pod.name}, of {context.case.resource}"
+    summary = f"evict {pod.name}, of {case.resource}"
     return Plan.of(summary, Evict(ObjectRef.of(pod.pod)), pod.pod, "the new pod has the same template")
 
 
-@_remedy("cordon", {"node": "its name"}, needs=(ListRequest("nodes", "cluster"),))
-def _plan_cordon(context: RemedyContext) -> Plan:
+@_remedy(node="its name", needs=(NODES,))
+def _cordon(case: Case, context: RemedyContext) -> Plan:
     """Cordon a node."""
     node = context.object("Node", "node")
     name = name_of(node)
@@ -561,8 +537,8 @@ def _plan_cordon(context: RemedyContext) -> Plan:
     return Plan.of(f"cordon {name}", cordon(name), node, "pods whose volumes are there cannot start anywhere else")
 
 
-@_remedy("uncordon", {"node": "its name"}, needs=(ListRequest("nodes", "cluster"),))
-def _plan_uncordon(context: RemedyContext) -> Plan:
+@_remedy(node="its name", needs=(NODES,))
+def _uncordon(case: Case, context: RemedyContext) -> Plan:
     """Uncordon a node."""
     node = context.object("Node", "node")
     name = name_of(node)
@@ -576,13 +552,12 @@ def _plan_uncordon(context: RemedyContext) -> Plan:
 
 
 @_remedy(
-    "drain",
-    {"node": "its name", "emptydir": "yes: the contents of emptyDir volumes may be lost"},
-    needs=(ListRequest("nodes", "cluster"), ListRequest("pods", "everywhere"), ListRequest(BUDGETS, "everywhere")),
+    node="its name",
+    emptydir="yes: the contents of emptyDir volumes may be lost",
+    needs=(NODES, ListRequest("pods", "everywhere"), ListRequest(BUDGETS, "everywhere")),
 )
-def _plan_drain(context: RemedyContext) -> Plan:
+def _drain(case: Case, context: RemedyContext) -> Plan:
     """Drain a node."""
-    case = context.case
     node = context.object("Node", "node")
     name = name_of(node)
     for resource in ("pods", BUDGETS):
@@ -598,7 +573,7 @@ def _plan_drain(context: RemedyContext) -> Plan:
         steps.append(PlanStep(f"cordon {name}", cordon(name), node))
     for pod in sorted(evicted, key=key_of):
         meta, ref = pod["metadata"], ObjectRef.of(pod)
-        steps.append(PlanStep(f"evict {meta['namespace']}/{meta['name']}", Evict(ref), pod, wait_for_budget=True))
+        steps.append(PlanStep(f"evict {key_text(pod)}", Evict(ref), pod, wait_for_budget=True))
         steps.append(PlanStep(f"wait until {meta['name']} has left {name}", Wait(ref, "gone", meta["uid"])))
     if not steps:
         raise RemedyError(f"{name} is cordoned, and no pod is left on it that a drain would evict")
@@ -619,8 +594,7 @@ def _goes(pod: Obj) -> bool:
 
 def _refuse(case: Case, pod: Obj, emptydir: str) -> None:
     """Raise RemedyError if an eviction would lose data, or if a PDB never allows it."""
-    meta = pod["metadata"]
-    pod_name = f"{meta['namespace']}/{meta['name']}"
+    meta, pod_name = pod["metadata"], key_text(pod)
     if controller_of(pod) is None:
         raise RemedyError(f"pod {pod_name} has no controller: after an eviction it is not re-created")
     if emptydir != "yes" and any(v.get("emptyDir") is not None for v in pod["spec"].get("volumes") or ()):
@@ -637,10 +611,9 @@ def _refuse(case: Case, pod: Obj, emptydir: str) -> None:
             )
 
 
-@_remedy("budget", {"budget": "its name"})
-def _plan_budget(context: RemedyContext) -> Plan:
+@_remedy(budget="its name")
+def _budget(case: Case, context: RemedyContext) -> Plan:
     """Let a PodDisruptionBudget allow one disruption."""
-    case = context.case
     name = context.chosen("PodDisruptionBudget", "budget")
     budget = next((b for b in case.budgets if b.name == name), None)
     if budget is None:
@@ -662,9 +635,6 @@ def _plan_budget(context: RemedyContext) -> Plan:
     return Plan.of(summary, Patch(ObjectRef.of(budget.obj), {"spec": change}), budget.obj, *risks)
 
 
-KNOWN = ("namespace", "missing", "quota")
-
-
 def remedies_for(case: Case, finding: Hypothesis) -> Iterator[Remedy]:
     """Yield the remedies for a finding, in the order in which they are tried."""
     yield from finding.advice.remedies
@@ -677,21 +647,16 @@ def remedies_for(case: Case, finding: Hypothesis) -> Iterator[Remedy]:
             yield Remedy("quota", label_of(quota), ((limit, add(used, "1")),))
 
 
-@_remedy("quota", {"*": "a limit and its new amount, e.g. pods=12; default: what the missing pods need"})
-def _plan_quota(context: RemedyContext) -> Plan:
+@_remedy(fields={"*": "a limit and its new amount, e.g. pods=12; default: what the missing pods need"})
+def _quota(case: Case, context: RemedyContext) -> Plan:
     """Raise a quota."""
-    case = context.case
     quota = context.object("ResourceQuota", "quota")
     name = name_of(quota)
     hard: dict[str, str] = quota["spec"].get("hard") or {}
-    amounts = {k: str(v) for k, v in context.parameters.items() if k not in KNOWN}
-    if amounts:
-        limits = {k: context.quantity(k) or "" for k in amounts}
-        for limit in limits:
-            if limit not in hard:
-                raise RemedyError(f"quota {name} does not limit {limit} (it limits {', '.join(sorted(hard))})")
-    else:
-        limits = _needed(case, quota, context.text("missing"))
+    limits = {k: context.quantity(k) or "" for k in context.parameters if k not in ("namespace", "missing", "quota")}
+    if unknown := [k for k in limits if k not in hard]:
+        raise RemedyError(f"quota {name} does not limit {unknown[0]} (it limits {', '.join(sorted(hard))})")
+    limits = limits or _needed(case, quota, context.text("missing"))
     raised = {k: v for k, v in limits.items() if compare(v, hard[k]) > 0}
     if not raised:
         raise RemedyError(f"quota {name} has room for the missing pods of {case.resource}: raising it would not help")
@@ -719,10 +684,9 @@ def _needed(case: Case, quota: Obj, missing: str) -> dict[str, str]:
     return limits
 
 
-@_remedy("expand", {"claim": "its name", "size": "its new size, e.g. 20Gi"}, needs=(ListRequest(CLASSES, "cluster"),))
-def _plan_expand(context: RemedyContext) -> Plan:
+@_remedy(claim="its name", size="its new size, e.g. 20Gi", needs=(ListRequest(CLASSES, "cluster"),))
+def _expand(case: Case, context: RemedyContext) -> Plan:
     """Expand a PVC."""
-    case = context.case
     claim = context.object("PersistentVolumeClaim", "claim")
     name, present = name_of(claim), requested_storage(claim)
     if is_terminating(claim):
@@ -741,9 +705,8 @@ def _plan_expand(context: RemedyContext) -> Plan:
     summary = f"expand PVC {name} from {present} to {size}"
     body = {"spec": {"resources": {"requests": {"storage": size}}}}
     risks = ["a PVC cannot shrink again, and a larger one costs more"]
-    templates = [str(name_of(t)) for t in case.spec.get("volumeClaimTemplates") or ()]
-    made_from = next((t for t in templates if name.startswith(f"{t}-{case.name}-")), None)
-    if made_from is not None:
+    templates = map(name_of, case.spec.get("volumeClaimTemplates") or ())
+    if made_from := next((t for t in templates if name.startswith(f"{t}-{case.name}-")), None):
         field = f"spec.volumeClaimTemplates.{made_from}.spec.resources.requests.storage"
         risks.append(
             f"the template of {case.resource} keeps the old size for new replicas: change it afterwards with --remedy recreate "
@@ -753,8 +716,7 @@ def _plan_expand(context: RemedyContext) -> Plan:
 
 
 @_remedy(
-    "remove-claim",
-    {"claim": "its name"},
+    claim="its name",
     needs=(
         ListRequest(VOLUMES, "cluster"),
         ListRequest("volumeattachments.storage.k8s.io", "cluster"),
@@ -762,9 +724,8 @@ def _plan_expand(context: RemedyContext) -> Plan:
         ListRequest("cronjobs.batch"),
     ),
 )
-def _plan_remove_claim(context: RemedyContext) -> Plan:
+def _remove_claim(case: Case, context: RemedyContext) -> Plan:
     """Delete an unused PVC."""
-    case = context.case
     claim = context.object("PersistentVolumeClaim", "claim")
     name = name_of(claim)
     if is_terminating(claim):
@@ -775,21 +736,11 @@ def _plan_remove_claim(context: RemedyContext) -> Plan:
     if user := next(_users(case, claim), ""):
         raise RemedyError(f"PVC {name} is in use: {user}")
     volume = case.evidence.get(VOLUMES, "", volume_name(claim))
-    policy = reclaim_policy(volume or {"spec": {}})
-    is_deleted = policy != "Retain"
-    summary = f"delete PVC {name}"
-    risk = (
-        f"its volume {claim['spec'].get('volumeName') or '(none)'} is deleted with it: the data is permanently lost"
-        if is_deleted
-        else "its volume is kept (Retain), released and not bound to a PVC"
-    )
-    return Plan(
-        summary,
-        (PlanStep(summary, Delete(ObjectRef.of(claim)), claim),),
-        (risk,),
-        _holds(claim, volume),
-        needs_yes=True,
-    )
+    risk = "its volume is kept (Retain), released and not bound to a PVC"
+    if reclaim_policy(volume or {"spec": {}}) != "Retain":
+        risk = f"its volume {volume_name(claim) or '(none)'} is deleted with it: the data is permanently lost"
+    plan = Plan.of(f"delete PVC {name}", Delete(ObjectRef.of(claim)), claim, risk)
+    return replace(plan, facts=_holds(claim, volume), needs_yes=True)
 
 
 def _holds(claim: Obj, volume: Obj | None) -> tuple[str, ...]:

@@ -19,7 +19,7 @@ from quorate.diagnose.fixing.executor import (
     forbidden_reason,
     preview,
 )
-from quorate.diagnose.fixing.remedies import REMEDIES, RemedyContext, RemedyKind, remedies_for
+from quorate.diagnose.fixing.remedies import REMEDIES, RemedyKind, remedies_for
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.shared_causes import independent
@@ -37,8 +37,6 @@ from quorate.model.target import Target, TargetError
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.cluster.writer import ClusterWriter, live_writer
-
-# Choose a remedy: one that the cause names, one that suggests itself for the finding, or one that the user names.
 
 Values = dict[str, str]
 
@@ -66,11 +64,9 @@ def choose(case: Case, finding: Hypothesis, values: Values) -> Plan:
 
 def remedy_named(name: str) -> RemedyKind:
     """Return the remedy. Raises RemedyError if there is none of that name."""
-    remedy = REMEDIES.get(name)
-    if remedy is None:
-        suggestions = nearest(name, REMEDIES) or sorted(REMEDIES)
-        raise RemedyError(f"no such remedy: {name} ({', '.join(suggestions)})")
-    return remedy
+    if name not in REMEDIES:
+        raise RemedyError(f"no such remedy: {name} ({', '.join(nearest(name, REMEDIES) or sorted(REMEDIES))})")
+    return REMEDIES[name]
 
 
 def choose_named(case: Case, findings: Sequence[Hypothesis], name: str, values: Values, target: str) -> Plan:
@@ -96,19 +92,16 @@ def _checked(remedy: RemedyKind, values: Values) -> dict[str, Any]:
 
 
 def _plan(case: Case, remedy: RemedyKind, target: str, parameters: dict[str, Any]) -> Plan:
-    fix = replace(remedy.plan(RemedyContext(case, target, parameters)), remedy=remedy.id)
+    fix = remedy.plan_for(case, target, parameters)
     for step in fix.steps:
-        reason = forbidden_reason(fix.remedy, step.action)
-        if reason is not None:
+        if reason := forbidden_reason(fix.remedy, step.action):
             raise RemedyError(f"{step.summary}: never done automatically: {reason}")
-        owner = _owner(case, step)
-        if owner is not None:
+        if owner := _owner(case, step):
             raise RemedyError(
                 f"{owner.name} owns what this would change ({owner.where}), and would revert it: make the change there, "
                 "or suspend it first"
             )
-        release = helm_release(step.expected) if step.expected is not None else None
-        if release is not None:
+        if step.expected is not None and (release := helm_release(step.expected)):
             name, namespace = release
             rollback, history = (command("helm", verb, name, n=namespace) for verb in ("rollback", "history"))
             raise RemedyError(
@@ -172,7 +165,6 @@ def plan_fix(
     if obj is None:
         raise RemedyError(f"{diagnosis.title} itself was not read")
     finding = diagnosis.first
-    case = Case(evidence, obj)
     if remedy:
         read = _read_more(evidence, writer, remedy_named(remedy).needs, diagnosis.namespace)
         return choose_named(Case(read, obj), diagnosis.findings, remedy, values, target)
@@ -180,43 +172,38 @@ def plan_fix(
         raise RemedyError(f"{diagnosis.headline}: without a cause there is no remedy")
     if not finding.counts:
         raise RemedyError(f"{finding.cause} is only a guess: check it, then choose a remedy with --remedy")
-    needs = [w for act in remedies_for(case, finding) for w in REMEDIES[act.name].needs]
+    needs = [w for act in remedies_for(Case(evidence, obj), finding) for w in REMEDIES[act.name].needs]
     return choose(Case(_read_more(evidence, writer, needs, diagnosis.namespace), obj), finding, values)
 
 
-FOR_EVERY_FIX = tuple(
-    ListRequest(resource)
-    for resource in (
-        "replicasets.apps",
-        "daemonsets.apps",
-        "controllerrevisions.apps",
-        "persistentvolumeclaims",
-        "resourcequotas",
-    )
+FOR_EVERY_FIX = (
+    "replicasets.apps",
+    "daemonsets.apps",
+    "controllerrevisions.apps",
+    "persistentvolumeclaims",
+    "resourcequotas",
 )
 """Lists that remedies need, and that a diagnosis may have skipped."""
 
 
-def _read_more(
-    evidence: Evidence, writer: ClusterWriter, list_requests: Iterable[ListRequest], namespace: str
-) -> Evidence:
+def _read_more(evidence: Evidence, writer: ClusterWriter, needs: Iterable[ListRequest], namespace: str) -> Evidence:
     """Return the evidence with what a remedy also needs. Resources that may not be read stay unknown. Raises RequestError."""
     if evidence.read is None:
         return evidence  # it is complete
     resources = set(evidence.read)
-    for list_request in dict.fromkeys((*list_requests, *FOR_EVERY_FIX)):
-        if evidence.was_read(list_request.resource, namespace) and list_request.scope != "everywhere":
+    for need in dict.fromkeys((*needs, *map(ListRequest, FOR_EVERY_FIX))):
+        if evidence.was_read(need.resource, namespace) and need.scope != "everywhere":
             continue
-        found = writer.list_or_code(list_request.resource, namespace if list_request.scope == "namespace" else "")
+        found = writer.list_or_code(need.resource, namespace if need.scope == "namespace" else "")
         if isinstance(found, int):
-            resources.discard(list_request.resource)  # objects of one namespace do not cover the others
+            resources.discard(need.resource)  # objects of one namespace do not cover the others
             continue
         for obj in found:
             meta = obj["metadata"]
             obj.setdefault("spec", {})
-            old = evidence.get(list_request.resource, meta.get("namespace", ""), meta["name"])
-            evidence.objects.apply(list_request.resource, old, obj, 0)
-        resources.add(list_request.resource)
+            old = evidence.get(need.resource, meta.get("namespace", ""), meta["name"])
+            evidence.objects.apply(need.resource, old, obj, 0)
+        resources.add(need.resource)
     return replace(evidence, read=frozenset(resources), within={}, partly=frozenset())
 
 
@@ -265,8 +252,7 @@ def fix_each(
         yield fix(target, request, agree, on_step, before)
         return
     for diagnosis in causes:
-        only = ((Target(diagnosis.kind, diagnosis.name, diagnosis.namespace), None),)
-        result = fix(target, replace(request, diagnosis_request=replace(whole, targets=only)), agree, on_step)
+        result = fix(target, _only(request, [diagnosis]), agree, on_step)
         yield result
         if result.state == "partly":
             return  # the user has to finish that first
@@ -285,29 +271,19 @@ def fix(
         diagnosis, about = select(before, request.diagnosis_request, request.remedy)
     except RemedyError as error:
         return FixResult(before.evidence.source, "", "", "", "refused", "", message=str(error))
-    result = FixResult(
-        before.evidence.source,
-        diagnosis.kind,
-        diagnosis.namespace,
-        diagnosis.name,
-        "refused",
-        diagnosis.verdict,
-        headline=diagnosis.headline,
-    )
-    finding = diagnosis.first
+    ref = diagnosis.kind, diagnosis.namespace, diagnosis.name
+    result = FixResult(before.evidence.source, *ref, "refused", diagnosis.verdict, headline=diagnosis.headline)
     if not request.remedy and diagnosis.verdict in ("healthy", "progressing"):
         return replace(result, state="needless", after=diagnosis.verdict)
-    if finding is not None:
-        result = replace(result, cause=finding.cause)
+    if diagnosis.first is not None:
+        result = replace(result, cause=diagnosis.first.cause)
     try:
         plan = plan_fix(before.evidence, diagnosis, target.writer, request.remedy, request.values, about)
     except (RemedyError, RequestError) as error:
         return replace(result, message=str(error))
-    previewed = preview(plan, target.writer)
-    result = replace(result, fix=plan, steps=tuple(previewed))
-    failed = next((d for d in previewed if d.state == "failed"), None)
-    if failed is not None:
-        return replace(result, message=f"{failed.step.summary}: {failed.message}")
+    result = replace(result, fix=plan, steps=tuple(preview(plan, target.writer)))
+    if result.left:
+        return replace(result, message=f"{result.left[0].step.summary}: {result.left[0].message}")
     agreed = agree(result)
     if request.dry_run:
         return replace(result, state="planned")
@@ -316,10 +292,12 @@ def fix(
     if not agreed:
         return replace(result, state="declined")
     # A drained node has no workloads any more, so diagnose those that were on it before.
-    repeated = replace(
-        request.diagnosis_request, targets=tuple((Target(d.kind, d.name, d.namespace), None) for d in before.diagnoses)
-    )
-    return _execute(target, replace(request, diagnosis_request=repeated), result, plan, on_step)
+    return _execute(target, _only(request, before.diagnoses), result, plan, on_step)
+
+
+def _only(request: FixRequest, diagnoses: Iterable[Diagnosis]) -> FixRequest:
+    targets = tuple((Target(d.kind, d.name, d.namespace), None) for d in diagnoses)
+    return replace(request, diagnosis_request=replace(request.diagnosis_request, targets=targets))
 
 
 def _execute(
@@ -328,8 +306,8 @@ def _execute(
     until = target.writer.now + request.within
     done = execute(plan, target.writer, request.within, on_step)
     result = replace(result, steps=tuple(done))
-    failed = next((d for d in done if d.state == "failed"), None)
-    if failed is not None:
+    if result.left:
+        failed = result.left[0]
         state = "partly" if done[0].state == "done" or failed.maybe_done else "failed"
         doubt = " (the server may have done it)" if failed.maybe_done else ""
         return replace(result, state=state, message=f"{failed.step.summary}: {failed.message}{doubt}")  # type: ignore[arg-type]
@@ -355,7 +333,6 @@ def _wait_until_healthy(
     """
     new_cause, since = "", target.writer.now
     target.writer.wait(REACTION_TIME)
-    last: Diagnosis | None = None
     while True:
         try:
             diagnoses = target.diagnose(diagnosis_request).diagnoses
@@ -371,9 +348,6 @@ def _wait_until_healthy(
         elif found and target.writer.now - since >= SETTLING_TIME:
             return last
         target.writer.wait(DIAGNOSE_INTERVAL)
-
-
-# The clusters that a fix can work on: a live one, and a simulated one in this process.
 
 
 def live_target(cluster: ClusterClient) -> FixTarget:

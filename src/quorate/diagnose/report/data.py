@@ -122,24 +122,24 @@ def _blast(blast: BlastRadius) -> Data:
 
 def _playbook(run: PlaybookRun) -> Data:
     return {
-        "name": run.name,
-        "title": run.title,
-        "source": run.source,
-        "meaning": run.meaning,
+        "name": run.book.name,
+        "title": run.book.title,
+        "source": run.book.source,
+        "meaning": run.book.meaning,
         "steps": [{"title": s.instruction, "read": list(s.read), "results": list(s.lines)} for s in run.steps],
         "rules": [
             {
                 "id": r.id,
-                "title": r.summary,
+                "title": r.rule.summary,
                 "result": r.result,
                 "within": duration_text(r.within),
                 "widened": r.widened,
                 "message": r.message,
-                "causes": list(r.causes),
+                "causes": list(r.rule.causes),
             }
             for r in run.rules
         ],
         "widened": run.widened,
-        "dismissed": [{"title": d.summary, "message": d.message} for d in run.dismissed],
-        "mitigation": list(run.mitigation),
+        "dismissed": [{"title": title, "message": message} for title, message in run.dismissed],
+        "mitigation": list(run.book.mitigation),
     }

@@ -190,9 +190,6 @@ def _command(diagnosis: Diagnosis, view: View) -> Command:
     return quorate("diagnose", diagnosis.ref.argument, n=diagnosis.namespace).followed_by(*view.arguments)
 
 
-# -- many objects
-
-
 def _affected(problems: Sequence[Diagnosis]) -> dict[tuple[str, str], list[Diagnosis]]:
     """Return the diagnoses whose cause another one shows, by the label and namespace of that."""
     causes = {(d.label, d.namespace) for d in problems if d.caused_by is None}
@@ -264,9 +261,6 @@ def _shared_cause(cause: SharedCause) -> Section:
     sentence = Paragraph("" if is_node else finding.sentence, hang=2)
     blocks = [Table((), rows, prose=20), sentence, *_evidence(finding, now, verbose=False), *_advice(finding)]
     return Section((Span(cause.heading, "bad"), _since(now, finding.since)), blocks, indent=2)
-
-
-# -- one object
 
 
 def _first(diagnosis: Diagnosis) -> Hypothesis | None:
@@ -366,25 +360,21 @@ def _advice(finding: Hypothesis, offer: Sequence[Command] = ()) -> list[Block]:
 
 def _playbook(run: PlaybookRun, whole: bool) -> list[Block]:
     """Return every step and rule, or only the rules that correlate."""
-    title = (f"Playbook: {run.title} ", Span(f"({'; '.join(filter(None, (run.name, run.source)))})", "dim"))
+    title = (f"Playbook: {run.book.title} ", Span(f"({'; '.join(filter(None, (run.name, run.book.source)))})", "dim"))
     blocks: list[Block] = []
     for number, step in enumerate(run.steps if whole else (), 1):
         lines = [Paragraph(f"read {'; '.join(step.read)}", "dim"), *(Paragraph(line, hang=2) for line in step.lines)]
         blocks.append(Item(step.instruction, lines, f"{number}. "))
-    for rule in run.rules:
-        window = f" (within {human_duration(rule.within)}{', widened' if rule.widened else ''})" if whole else ""
-        if whole or rule.result == "correlated":
-            blocks.append(Paragraph((status(rule.result), f"{window}: {rule.summary}: {rule.message}"), hang=2))
+    for r in run.rules:
+        window = f" (within {human_duration(r.within)}{', widened' if r.widened else ''})" if whole else ""
+        if whole or r.result == "correlated":
+            blocks.append(Paragraph((status(r.result), f"{window}: {r.rule.summary}: {r.message}"), hang=2))
     if whole:
         blocks.append(Paragraph(run.widened, hang=2))
-        for dismissed in run.dismissed:
-            message = dismissed.message[:1].upper() + dismissed.message[1:]
-            blocks += labelled("Often assumed", f'"{dismissed.summary}". {message}', "warning")
-        blocks += map(Item, run.mitigation)
+        for assumed, truth in run.dismissed:
+            blocks += labelled("Often assumed", f'"{assumed}". {truth[:1].upper()}{truth[1:]}', "warning")
+        blocks += map(Item, run.book.mitigation)
     return optional(title, blocks, fold="closed", indent=2)
-
-
-# A diagnosis in all formats.
 
 
 def diagnosis_formats(result: DiagnosisResult, view: View | None = None, warnings: Sequence[str] = ()) -> Formats:
