@@ -18,7 +18,15 @@ CAUSED_BY_REPLICAS = ("no-failover", "under-replicated", "waiting-for-standby")
 """What the others report while a replica takes no part."""
 NO_TOLERANCE = "no-failure-tolerance"
 UNSUPPORTED_VERSION = "unsupported-version"
-IGNORABLE = ("quota-full", "writes-refused", "no-failover", "member-missing", NO_TOLERANCE, UNSUPPORTED_VERSION)
+IGNORABLE = (
+    "quota-full",
+    "writes-refused",
+    "waiting-for-lock",
+    "no-failover",
+    "member-missing",
+    NO_TOLERANCE,
+    UNSUPPORTED_VERSION,
+)
 """For --ignore-problem. They may last for ever, or until the change is complete, while all members have all data."""
 
 

@@ -23,6 +23,7 @@ Symptom = Literal[
     "not-a-member",
     "syncing",
     "writes-refused",
+    "waiting-for-lock",
     "partitioned",
     "under-replicated",
     "no-failover",

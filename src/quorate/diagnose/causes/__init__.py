@@ -88,7 +88,7 @@ def _combined(inferred: Cause, answered: Cause) -> Cause:
         return replace(
             found,
             strength=max(found.strength, shown.strength),
-            depth=shown.depth,
+            depth=found.depth if found.depth == "origin" else shown.depth,
             evidence_for=(*shown.evidence_for, *found.evidence_for),
             objects=tuple(dict.fromkeys((*found.objects, *shown.objects))),
         )

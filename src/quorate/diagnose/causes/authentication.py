@@ -17,6 +17,7 @@ from quorate.kube.objects import field_at, label_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import Command, kubectl, placeholder
+from quorate.model.events import created_at, instant
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.operator_status import complaints
 from quorate.model.unknown_fields import LINE_BREAK
@@ -60,10 +61,11 @@ def privilege_missing(case: Case) -> Hypothesis | None:
     setting = setting_named(fault.client, _USER)
     user = fault.problem.named("user") or (setting.value if setting else "")
     # The name comes from a log, and a shell in the pod reads it.
-    user = user if re.fullmatch(r"\w[\w.@-]*", user) else placeholder("user")
-    script = entry.clients.show_grants.replace("{user}", user)
+    user = user if re.fullmatch(r"\w[\w.@-]*", user) else ""
+    script = entry.clients.show_grants.replace("{user}", user or placeholder("user"))
+    grant = entry.clients.grant.replace("{user}", user or "<user>")
     fix = fault.fix(kubectl("exec", server.pods[0].name, n=server.namespace).running("sh", "-c", script))
-    return fault.finding(fix=replace(fix, title=f"{fix.title}: {entry.clients.grant.replace('{user}', user)}"))
+    return fault.finding(fix=replace(fix, title=f"{fix.title}: {grant}"))
 
 
 _REASONS = (
@@ -220,9 +222,27 @@ def credentials_outdated(case: Case) -> Hypothesis | None:
         if change.holder in sources and change.at > started and (first is None or first >= change.at - MINUTE):
             fix = Fix(f"Restart all that still have what {change.holder} said before", fault.restart)
             return fault.finding("", fix, [change.holder], because=f"{change.text}, after {case.label} had started")
-    return fault.finding(depth="mechanism") if is_token else None
+    return fault.finding(depth="mechanism") if is_token else _older_than_its_server(fault, started)
+
+
+def _older_than_its_server(fault: Fault, started: Instant) -> Hypothesis | None:
+    """Secrets are mostly not read. But if both sides take the same key and disagree, the one that started first has the old value."""
+    server, secret, first = fault.server, _credential(fault), fault.problem.message.first_at
+    if server is None or secret is None or not secret.key or not first or fault.problem.phrase.advice:
+        return None
+    is_shared = any((r.name, r.key) == (secret.name, secret.key) for r in _passwords(server))
+    replaced = max((created_at(p.pod) or 0 for p in server.pods), default=0)
+    if not is_shared or not (created_at(server.obj) or 0) < started < replaced <= first < replaced + 5 * MINUTE:
+        return None
+    because = (
+        f"both take key {secret.key} of {secret.label}, and only {server.label} has read it again, "
+        f"{server.age(replaced)} ago, when the refusals began"
+    )
+    fix = Fix(f"Restart {fault.client.label}, so that it reads {secret.label} again", fault.restart)
+    return fault.finding("", fix, [secret.label], because=because)
 
 
 def _started(case: Case) -> Instant:
     """Return when the last of its running pods has started; 0 if none runs."""
-    return max((p.running_since or 0 for p in case.in_stage("ready", "unready")), default=0)
+    statuses = (s for p in case.in_stage("ready", "unready") for s in p.pod["status"].get("containerStatuses") or ())
+    return max((instant(field_at(s, "state", "running").get("startedAt")) or 0 for s in statuses), default=0)

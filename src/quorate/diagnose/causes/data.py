@@ -94,9 +94,8 @@ def advice_for(problem: LoggedProblem) -> Fix:
             advice,
             title=f"Keep the data of {join_words(keepers)}, and change only {names(problem.pods)}. {advice.title}",
         )
-    rest = [
-        s for s in re.split(r"(?<=\.) (?=[A-Z])", advice.title) if not DISCARDS.search(s) and not s.startswith("Then")
-    ]
+    # A sentence that begins with "Then" stays or goes with the one before it.
+    rest = [s for s in re.split(r"(?<=\.) (?=[A-Z])(?!Then)", advice.title) if not DISCARDS.search(s)]
     first = "Discard no data yet: no other member is known to have all of it. Copy the volume, and find such a member, or a backup."
     return Fix(" ".join((first, *rest)).rstrip("."), advice.steps, advice.risk)
 

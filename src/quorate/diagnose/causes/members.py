@@ -1,5 +1,6 @@
 """Causes that the members of a group show when they are asked. members.yaml has one for each problem of a GroupStatus."""
 
+import re
 from functools import partial
 from pathlib import Path
 from typing import Literal
@@ -9,12 +10,13 @@ import msgspec
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import Cause
 from quorate.diagnose.hypothesis import Assessment, Depth, Hypothesis, Severity, Strength
+from quorate.diagnose.logs.problems import logged_problems
 from quorate.diagnose.members import group_of, members_away, problems_of
 from quorate.kube import go_yaml
 from quorate.kube.objects import name_of
 from quorate.model.command import quorate
 from quorate.model.fix import Fix, ObjectRef, scale
-from quorate.model.status.group import TITLES, ProblemId
+from quorate.model.status.group import TITLES, GroupStatus, ProblemId
 
 
 class Entry(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -25,6 +27,7 @@ class Entry(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
                are or the leader is. `pod` is like `member`, but says nothing new then
     depth      `origin` puts it before all other causes: following their advice first could lose data
     proves     False if the answer can also come from a member that is well
+    reasons    patterns for what the members say, each with the fields that differ then
     """
 
     title: str
@@ -36,12 +39,19 @@ class Entry(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     depth: Depth = "reason"
     severity: Severity = "problem"
     proves: bool = True
+    reasons: dict[str, dict[str, str]] = {}
+
+    def for_reason(self, detail: str) -> "Entry":
+        fields = next((fields for pattern, fields in self.reasons.items() if re.search(pattern, detail)), {})
+        return msgspec.structs.replace(self, **fields)
 
 
 def _detect(id: ProblemId, entry: Entry, case: Case) -> Hypothesis | None:
     problems = [problem for problem in problems_of(case) if problem.id == id]
     if not problems or (group := group_of(case)) is None:
         return None
+    detail = "; ".join(filter(None, (problem.detail for problem in problems[:2])))
+    entry = entry.for_reason(detail)
     pods = [*dict.fromkeys(pod for problem in problems for pod in problem.pods)]
     away, own = members_away(case), {*(pod.name for pod in case.pods), *case.missing}
     if entry.follows == "pod" and own.intersection(away).issuperset(pods):
@@ -62,7 +72,10 @@ def _detect(id: ProblemId, entry: Entry, case: Case) -> Hypothesis | None:
     about = f" ({', '.join(pods)})" if pods else ""
     writes = "; it accepts no writes" if group.writable is False else ""
     elsewhere = (ObjectRef.of(workload.obj) for name, workload in away.items() if name not in own)
-    sentence, advice = f"{case.label}: {TITLES[id]}{about}{writes}", Fix(entry.do, steps, entry.risk)
+    sentence, advice = (
+        f"{case.label}: {TITLES[id]}{about}{detail and ': '}{detail}{writes}",
+        Fix(entry.do, steps, entry.risk),
+    )
     if entry.follows == "group" and not follows and (stopped := _scaled_to_zero(case)):
         sentence += f". {stopped.label}, which runs the same server, is scaled to 0"
         advice = Fix(f"Scale {stopped.label} up again. {entry.do}", (scale(stopped, 1), *steps), entry.risk)
@@ -80,7 +93,14 @@ def _detect(id: ProblemId, entry: Entry, case: Case) -> Hypothesis | None:
         severity="notice" if follows and group.writable and own.issuperset(away) else entry.severity,
         waits_for=[*(f"Pod/{name}" for name in away), case.label] if follows else (),
         suspect=next(elsewhere, None) if follows else None,
+        caused_by=_knows_why(case, group, pods) if entry.follows == "member" and own.isdisjoint(pods) else None,
     )
+
+
+def _knows_why(case: Case, group: GroupStatus, pods: list[str]) -> ObjectRef | None:
+    """Return the other workload that these members belong to, if its log gives a reason."""
+    owners = (case.other(m.member.workload.obj) for m in group.members if m.name in pods)
+    return next((owner.ref for owner in owners if logged_problems(owner)), None)
 
 
 def _replicas_by_claims(case: Case) -> int:

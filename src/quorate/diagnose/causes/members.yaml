@@ -65,6 +65,23 @@ writes-refused:
   do: Remove the reason that it gives, such as a full volume, a failed snapshot or too few replicas
   risk: the refusal protects the data, so do not turn the check off; a restart can lose data that is not saved
   follows: group
+  reasons:
+    read_only is on:
+      depth: reason
+      title: The server is set to read-only
+      do: >-
+        Find out who set it, and why: maintenance, a backup, a failover. If no other server takes the writes, turn the setting off in the
+        running server, and where it is stored
+      risk: if another server has taken over, a second one that accepts writes splits the data
+    NOREPLICAS:
+      do: It accepts writes again as soon as enough replicas follow it; their logs say why they do not
+waiting-for-lock:
+  cause: lock-held
+  title: Queries wait for a lock
+  do: >-
+    Find out whose transaction that is. Let a migration that still works finish; end a forgotten session, in PostgreSQL with
+    pg_terminate_backend
+  risk: its transaction is rolled back. Do not restart the server or kill the process for this
 partitioned:
   title: The members are partitioned
   description: The members run, but report that they do not reach each other.
@@ -87,8 +104,10 @@ member-down:
 member-unresponsive:
   title: A member does not respond
   description: The server of a member runs, but does not answer a query in time.
-  do: Check its log, its CPU throttling, and the latency of its volume. Restart it only if quorate status shows that the others accept writes
-  risk: it may be busy with a recovery, which a restart begins again
+  do: >-
+    Check its log, its CPU throttling, and the latency of its volume. If it hangs, restart it, but only if it is the only member or
+    quorate status shows that the others accept writes
+  risk: it may be busy with a recovery, which a restart begins again; what is only in its memory is lost
   follows: member
   proves: false # a busy node can also make one query late
 member-missing:
@@ -111,6 +130,11 @@ replication-stopped:
     read from the primary until then
   risk: the replica has old data, so do not promote it or restart the primary
   follows: member
+  reasons:
+    replay is paused:
+      depth: origin # a restart ends the pause, and with it the chance to recover data
+      title: Replay is paused on a replica
+      do: Ask whether somebody paused it to recover data. If not, run SELECT pg_wal_replay_resume() on the replica
 replica-stalled:
   title: A replica is stalled
   description: A replica is connected and behind, and its position does not advance.
@@ -131,6 +155,9 @@ no-failover:
   do: Restore what decides on a failover, as the members name it
   risk: do not restart the leader until then
   follows: group
+  reasons:
+    Patroni is paused:
+      do: Ask who paused it, and whether that work is done. Then run patronictl resume in one of its pods
 syncing:
   title: A member is syncing
   description: A member receives the data of the group, and does not serve until it has all of it.

@@ -229,7 +229,5 @@ def _without_primary(problem: LoggedProblem, server: Case) -> Hypothesis | None:
     advice = Fix(
         f"Find out in its log why {server.label} has no primary", (server.show_logs(server.resource, all_pods=True),)
     )
-    sentence = (
-        f"{problem.case.label} cannot write, as all members of {server.label} are read-only replicas: {problem.text}"
-    )
+    sentence = f"{problem.case.label} cannot write, as all members of {server.label} are read-only: {problem.text}"
     return problem.assess().finding(sentence, advice, [server, problem.case], suspect=server.ref, depth="mechanism")

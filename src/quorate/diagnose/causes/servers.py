@@ -9,7 +9,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.causes import CALLERS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, most_certain
 from quorate.diagnose.logs.faults import Fault, fault_of, faults_of
-from quorate.diagnose.logs.problems import logged_problems
+from quorate.diagnose.logs.problems import STILL, logged_problems
 from quorate.diagnose.network.calls import Call, is_awaited, pod_serving, servers_called, uses_host_network
 from quorate.diagnose.network.complaints import complaint_about
 from quorate.kube.claims import storage_class_name
@@ -47,7 +47,7 @@ def _along(case: Case, call: Call) -> Hypothesis | None:
     is_needed = is_awaited(case.evidence, case.obj, call) and call.service["spec"].get("selector")
     is_down = (server != service or is_needed) and not case.ready_behind(call.service)
     waits, assessment = case.in_stage("unready", "crashing", "init"), Assessment()
-    if complaint is not None:
+    if complaint is not None and (waits or is_down or complaint.message.lines_after <= STILL):
         assessment.proves(complaint)
     elif not waits or (not is_down and logged_problems(case)):
         return None

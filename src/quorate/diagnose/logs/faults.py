@@ -53,8 +53,9 @@ class Fault:
         """The setting that decides it: in a file of the server that the message names, or one of those of its kind."""
         if self.server is not None and (file := named_file(self.server.settings, self.problem.text)):
             return file
-        if self.kind.about == "server":
-            return setting_named(self.server, self.kind.settings) if self.server else None
+        if self.kind.about == "server":  # The limit of a single user or database is not that of the server.
+            is_of_all = not (self.problem.phrase.advice and self.problem.named("name"))
+            return setting_named(self.server, self.kind.settings) if self.server and is_of_all else None
         return setting_named(self.client, self.kind.settings)
 
     @cached_property
@@ -187,7 +188,8 @@ def _with_servers(case: Case) -> list[tuple[LoggedProblem, Case | None]]:
 def _server(problem: LoggedProblem) -> Case | None:
     case, about, software = problem.case, KIND_ENTRIES[problem.kind].about, problem.phrase.servers
     is_only_named = problem.first.stage == "unseen" and is_named_after(case.name, software)
-    if about == "server" and (runs(case.obj, software) or is_only_named):
+    # A Job with the image of a server runs its client programs.
+    if about == "server" and case.kind not in ("Job", "CronJob") and (runs(case.obj, software) or is_only_named):
         return case
     server = server_of(case, problem.message) if about else None
     if server is None and about and not problem.named("host"):

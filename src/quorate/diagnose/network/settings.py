@@ -238,7 +238,8 @@ _NAME = r"[a-z0-9_](?:[a-z0-9_.-]*[a-z0-9_])?\.?"
 _URL = lazy_regex(r"\b(?P<scheme>[a-z][a-z0-9+.-]*)://(?:[^\s/@\"']*@)?(?P<hosts>[^\s/?#\"'<>;|\\(){}$]+)", re.I)
 _DSN = lazy_regex(rf"(?:\b(?:tcp|udp)\(|@(?:tcp:)?(?://)?)(?P<host>{_NAME}):(?P<port>\d{{2,5}})", re.I)
 _PAIRS = lazy_regex(
-    rf"\b(?:host|server|data source|addr|address)\s*=\s*(?:tcp:)?(?P<host>{_NAME})(?:[,:](?P<port>\d{{2,5}}))?", re.I
+    rf"(?<!auth-)\b(?:host|server|data source|addr|address)\s*=\s*(?:tcp:)?(?P<host>{_NAME})(?:[,:](?P<port>\d{{2,5}}))?",
+    re.I,
 )
 _PORT_OF_PAIRS = lazy_regex(r"\bport\s*=\s*(\d{2,5})", re.I)
 _HOST_PORT = lazy_regex(rf"(?<![\w.@/:$-])(?P<host>{_NAME}):(?P<port>\d{{3,5}}|80|53|25)(?![\w.:])", re.I)
@@ -246,9 +247,10 @@ _CLIENTS = (
     lazy_regex(
         rf"\b(?:nc|ncat|netcat|telnet)(?: +-[a-z]+(?: ?\d+)?)* +(?P<host>(?=[a-z]){_NAME}) +(?P<port>\d{{2,5}})\b"
     ),
+    lazy_regex(rf"^(?:replica|slave)of (?P<host>(?=[a-z]){_NAME}) (?P<port>\d{{2,5}})$"),
     lazy_regex(rf"/dev/tcp/(?P<host>{_NAME})/(?P<port>\d{{2,5}})\b"),
 )
-"""Programs with which scripts wait for any server."""
+"""Programs with which scripts wait for any server, and the line that names the primary of a replica."""
 _HOST_OPTION = (
     rf"[^;|&\n]*? (?:-h ?|--host[= ])(?P<host>(?=[a-z]){_NAME})(?![\w$-])"
     r"(?:[^;|&\n]*? (?:-[pP] |--port[= ])(?P<port>\d{2,5})\b)?"

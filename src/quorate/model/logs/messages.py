@@ -95,6 +95,10 @@ PEER_KINDS = frozenset(
 OF_REQUESTS = PEER_KINDS - {"gave-up"} | {
     "no-privilege",
     "missing-data",
+    "migration",
+    "key-refused",
+    "signature",
+    "too-many-files",
     "locked",
     "pool-empty",
     "too-slow",
@@ -117,7 +121,7 @@ STOPPING = 6
 REQUEST = lazy_regex(
     r"\b(GET|HEAD|PUT|POST|PATCH|DELETE) /|\brequest (started|completed?|finished|handled|received)\b", re.I
 )
-SERVED = lazy_regex(r"\b(GET|PUT|POST|PATCH|DELETE) [^\"]+\"? 2\d\d\b", re.I)
+SERVED = lazy_regex(r"\b(GET|PUT|POST|PATCH|DELETE) [^\"]+\"?(?: |\bstatus=)2\d\d\b", re.I)
 PROBED = lazy_regex(
     r"kube-probe/|\b(GET|HEAD) /(\S*/)?[._-]*(health\w*|live\w*|ready|readiness|readyz|ping|metrics|prometheus|up)\b",
     re.I,

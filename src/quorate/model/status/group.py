@@ -39,6 +39,7 @@ TITLES: Mapping[ProblemId, str] = {
     "quota-full": "quota full",
     "waiting-for-standby": "commits wait for a synchronous standby",
     "writes-refused": "writes refused",
+    "waiting-for-lock": "queries wait for a lock",
     "partitioned": "network partition",
     "wrong-leader": "follows the wrong leader",
     "member-down": "member down",

@@ -145,6 +145,12 @@ status:
             'sync', sync_state, 'position', replay_lsn - '0/0')) FROM pg_stat_replication),
           'synchronous', CASE WHEN current_setting('synchronous_commit') NOT IN ('off', 'local')
             THEN nullif(current_setting('synchronous_standby_names'), '') END,
+          -- The oldest transaction that keeps a query waiting for long. Advisory locks are meant to be waited for.
+          'blocker', (SELECT format('process %s (%s, from %s) is %s, and began its transaction %s s ago', h.pid, h.application_name,
+              coalesce(host(h.client_addr), 'its own pod'), h.state, extract(epoch FROM now() - h.xact_start)::int)
+            FROM pg_stat_activity w, unnest(pg_blocking_pids(w.pid)) b JOIN pg_stat_activity h ON h.pid = b
+            WHERE w.wait_event_type = 'Lock' AND w.wait_event IN ('relation', 'transactionid', 'tuple')
+              AND greatest(w.query_start, h.xact_start) < now() - interval '30 s' ORDER BY h.xact_start LIMIT 1),
           'waiting', (SELECT count(*) FROM pg_stat_activity
             WHERE wait_event = 'SyncRep' AND pid || ' ' || query_start = ANY (:'waiting'::text[]))
         )) FROM pg_is_in_recovery() standby;
@@ -214,6 +220,7 @@ status:
     symptoms:
       replication-stopped: "${s.?paused.orValue(false) ? 'WAL replay is paused' : ''}"
       writes-refused: "${read_only ? 'default_transaction_read_only is on' : ''}"
+      waiting-for-lock: "${blocked ? '' : s.?blocker.orValue('')}"
       waiting-for-standby: >-
         ${!blocked ? '' : present < needed
           ? 'synchronous_standby_names is "%s", and %d of %d are streaming'.format([synchronous, present, needed])

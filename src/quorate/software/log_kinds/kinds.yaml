@@ -55,7 +55,7 @@ too-many-connections:
   summary: "{server} takes no further connections"
   settings: 'max.?(?:user.|client.|incoming.?)?conn|max.?client|connection.?limit'
   fix: >-
-    See at the server who holds them: restart a client that holds far more than it needs. Else let each pod open fewer
+    See at the server who holds them (pg_stat_activity, SHOW PROCESSLIST, CLIENT LIST): restart a client that holds far more than it needs. Else let each pod open fewer
     and close idle ones, run fewer pods (with an autoscaler, lower its maxReplicas), or put a pooler between them; or
     let the server take more, if its memory suffices for that
   risk: a server that takes more connections may have to be restarted, which ends the present ones

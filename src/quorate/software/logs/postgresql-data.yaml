@@ -111,6 +111,13 @@ phrases:
   meaning: 'its shared memory (mostly shared_buffers) is larger than what the node has left, or than its huge pages'
   advice: 'Lower shared_buffers to a quarter of the memory limit of the container, and set huge_pages = try'
   examples: 'FATAL:  could not map anonymous shared memory: Cannot allocate memory'
+- kind: left-behind
+  pattern: 'could not connect to the primary server: .*FATAL: +(?:password authentication failed|no pg_hba\.conf entry)'
+  over: 'started streaming WAL from primary|selected new timeline ID'
+  meaning: 'its primary refuses its login'
+  advice: 'Let user and password in its primary_conninfo agree with the role on the primary, and let pg_hba.conf there allow it replication. Then reload: it catches up by itself'
+  risk: 'it has old data until then, so do not promote it'
+  examples: 'FATAL:  streaming replication receiver "walreceiver" could not connect to the primary server: connection to server at "postgres" (10.96.159.235), port 5432 failed: FATAL:  password authentication failed for user "replicator"'
 - kind: refused
   pattern: 'could not connect to the primary server: .*server at "{host}"(?: \([^)]*\))?, port {port} failed: (?!FATAL)'
   over: 'started streaming WAL from primary|selected new timeline ID'

@@ -52,6 +52,13 @@ phrases:
   advice: 'Compare the members with patronictl list. Bring back the one that was the leader, with its volume; if it is gone for good, accept the loss of its last writes with patronictl failover'
   risk: 'what the old leader had written last, and no other had, is lost by that'
   examples: 'following a different leader because i am not the healthiest node'
+- kind: not-set-up
+  pattern: 'PAUSE: (?:postgres is not running|removed leader lock because postgres is not running)'
+  over: 'PAUSE: no action|no action\. I am|starting as a|starting primary'
+  meaning: 'Patroni is paused (maintenance mode), so it neither starts PostgreSQL nor promotes another member'
+  advice: 'Ask who paused it, and whether that work is done. Then run patronictl resume in one of its pods'
+  risk: 'after that Patroni starts the servers and may fail over; start or promote none by hand'
+  examples: 'INFO: PAUSE: postgres is not running'
 - kind: unfinished
   pattern: 'Error when fetching backup: pg_basebackup exited with code'
   over: 'replica has been created using|no action\. I am'

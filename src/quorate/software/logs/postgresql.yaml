@@ -45,7 +45,16 @@ phrases:
   examples: 'FATAL:  remaining connection slots are reserved for roles with the SUPERUSER attribute'
 - kind: too-many-connections
   pattern: 'too many connections for (?:role|database) "{name}"'
+  meaning: 'a role or database ({name}) has reached its own CONNECTION LIMIT'
+  advice: 'Raise that limit with ALTER ROLE or ALTER DATABASE ... CONNECTION LIMIT, or let its clients open fewer connections. Raising max_connections does not help'
+  risk: 'nothing has to be restarted'
   examples: 'FATAL:  too many connections for role "app"'
+- kind: full
+  pattern: 'reached maximum value of sequence "{name}"'
+  meaning: 'a sequence ({name}) has no numbers left, so no row can be inserted'
+  advice: 'Change the column, those that refer to it, and the sequence to bigint (ALTER TABLE ... TYPE bigint, ALTER SEQUENCE ... AS bigint)'
+  risk: 'that rewrites the table, and locks it meanwhile. Do not restart the sequence: its numbers are in use'
+  examples: 'ERROR:  nextval: reached maximum value of sequence "items_id_seq" (2147483647)'
 - kind: too-many-connections
   pattern: 'no more connections allowed \(max_client_conn\)'
   examples: 'ERROR: no more connections allowed (max_client_conn)'

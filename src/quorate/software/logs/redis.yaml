@@ -23,6 +23,7 @@ phrases:
   examples: 'ERR max number of clients reached'
 - kind: full
   pattern: 'MISCONF (?:Redis|Valkey|Errors)'
+  meaning: 'it cannot write its data to disk, and refuses writes until it can'
   examples: 'MISCONF Redis is configured to save RDB snapshots, but it''s currently unable to persist to disk.'
 - kind: full
   pattern: "OOM command not allowed when used memory > 'maxmemory'"
