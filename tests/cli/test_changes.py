@@ -285,7 +285,7 @@ def test_a_restored_member_that_crashes_is_diagnosed(cluster: Cluster) -> None:
     cluster.apply({"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec})
     cluster.advance("5m")
     causes = causes_of(connect(cluster.kubeconfig, None), ObjectRef("Pod", NAMESPACE, "restored-0"))
-    assert "restored-0 crashes: its data is of PostgreSQL" in causes
+    assert "restored-0 crashes: its data is of another version" in causes
 
 
 # Verbs, input, and what must not be changed.

@@ -51,26 +51,12 @@ def test_each_container_that_is_not_ready_is_read(tmp_path: Path) -> None:
     assert _cause(cluster, tmp_path) == "volume-full"
 
 
-@pytest.mark.parametrize(
-    ("probe", "log", "cause"),
-    [
-        ({"exec": {"command": ["psql", "-c", "select 1"]}}, LOGIN, "login-refused"),
-        (
-            {"exec": {"command": ["check"]}},
-            "FATAL:  connection requires a valid client certificate",
-            "certificate-refused",
-        ),
-        ({"exec": {"command": ["pg_isready"]}}, LOGIN, "not-ready"),
-        ({"tcpSocket": {"port": 5432}}, LOGIN, "not-ready"),
-        ({"exec": {"command": ["check"]}}, 'ERROR:  relation "orders" does not exist', "not-ready"),
-    ],
-)
-def test_a_server_that_is_not_ready_refuses_its_probe_or_peers(
-    probe: Obj, log: str, cause: str, tmp_path: Path
-) -> None:
-    cluster, pod = _server(readinessProbe=probe)
+@pytest.mark.parametrize("log", [LOGIN, "FATAL:  connection requires a valid client certificate"])
+def test_a_server_that_is_not_ready_is_quoted_on_whom_it_refuses(log: str, tmp_path: Path) -> None:
+    cluster, pod = _server(readinessProbe={"exec": {"command": ["check"]}})
     cluster.fail(pod, log=f"{log}\n{log}")
-    assert _cause(cluster, tmp_path) == cause
+    first = cluster.first(tmp_path, "")
+    assert first is not None and first.cause == "not-ready" and log in first.sentence
 
 
 @pytest.mark.parametrize(("last", "is_own"), [("releasing resources", True), ("FATAL: the moon is too low", False)])

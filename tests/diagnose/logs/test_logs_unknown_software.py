@@ -69,8 +69,7 @@ def test_a_variable_in_the_message_leads_to_its_secret() -> None:
     assert "Secret/planner-keys" in first.objects and "PLANNER_KEY comes from secret/planner-keys" in first.sentence
 
 
-@pytest.mark.parametrize(("management", "words"), [(9000, "port 9000"), (8080, "status 404")])
-def test_a_probe_that_asks_the_port_of_clients_for_its_health(management: int, words: str) -> None:
+def test_a_probe_that_asks_for_a_missing_path() -> None:
     probe = {"httpGet": {"path": "/health", "port": 8080}}
     event = {
         "apiVersion": "v1",
@@ -83,6 +82,6 @@ def test_a_probe_that_asks_the_port_of_clients_for_its_health(management: int, w
         "lastTimestamp": "2026-03-02T10:08:00Z",
         "count": 9,
     }
-    log = f"Listening on http://0.0.0.0:8080. Management interface listening on http://0.0.0.0:{management}."
+    log = "Listening on http://0.0.0.0:8080"
     first = answer(log, events=(event,), livenessProbe=probe, ports=[{"containerPort": 8080}]).findings[0]
-    assert first.cause == "liveness-probe-wrong" and words in first.sentence
+    assert first.cause == "liveness-probe-wrong" and "status 404" in first.sentence

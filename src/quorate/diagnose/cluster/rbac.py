@@ -79,10 +79,29 @@ def access_fault(evidence: Evidence, refused: RefusedAccess) -> AccessFault | No
         bindings[:0] = evidence.list(f"rolebindings.{GROUP}", refused.namespace)
     roles = [(b, role) for b in bindings if (role := _role(evidence, b)) is not None]
     account = refused.account_namespace, refused.account
-    own = [role for binding, role in roles if account in _accounts(binding)]
+    own = [role for binding, role in roles if account in _accounts(binding).values()]
     if any(_allows(role, refused) for role in own):
         return None
+    for binding in (b for b, role in roles if _allows(role, refused) and _is_custom(role)):
+        if (fault := _wrong_subject(evidence, binding, refused)) is not None:
+            return fault
     return _unbound(evidence, refused, [role for _, role in roles]) or _incomplete(own, refused)
+
+
+def _wrong_subject(evidence: Evidence, binding: Obj, refused: RefusedAccess) -> AccessFault | None:
+    """Find a subject with the right name in another namespace, or with a name that no account has."""
+    for i, (namespace, name) in _accounts(binding).items():
+        is_gone = evidence.was_read("serviceaccounts", namespace) and not evidence.get(
+            "serviceaccounts", namespace, name
+        )
+        if name == refused.account or (namespace == refused.account_namespace and is_gone):
+            subject = {"kind": "ServiceAccount", "name": refused.account, "namespace": refused.account_namespace}
+            # An account that may exist keeps its rights.
+            change = {"op": "replace", "path": f"/subjects/{i}"} if is_gone else {"op": "add", "path": "/subjects/-"}
+            patch = Patch(ObjectRef.of(binding), [{**change, "value": subject}], "json")
+            text = f"{label_of(binding)} allows it to service account {name} of namespace {namespace} instead"
+            return AccessFault(label_of(binding), text, Fix("Correct the subjects of that binding", (patch,), RISK))
+    return None
 
 
 def _unbound(evidence: Evidence, refused: RefusedAccess, bound: list[Obj]) -> AccessFault | None:
@@ -121,10 +140,11 @@ def _role(evidence: Evidence, binding: Obj) -> Obj | None:
     return evidence.get(f"roles.{GROUP}", namespace_of(binding), str(ref.get("name")))
 
 
-def _accounts(binding: Obj) -> list[tuple[str, str]]:
-    """Return the service accounts among its subjects. Without a namespace they have that of the binding."""
-    subjects = (s for s in binding.get("subjects") or () if s.get("kind") == "ServiceAccount")
-    return [(s.get("namespace") or namespace_of(binding), s["name"]) for s in subjects]
+def _accounts(binding: Obj) -> dict[int, tuple[str, str]]:
+    """Return the service accounts among its subjects, by index. Without a namespace they have that of the binding."""
+    subjects = enumerate(binding.get("subjects") or ())
+    own = namespace_of(binding)
+    return {i: (s.get("namespace") or own, s["name"]) for i, s in subjects if s.get("kind") == "ServiceAccount"}
 
 
 def _is_custom(role: Obj) -> bool:

@@ -1,8 +1,7 @@
 """Trouble that only the log of a ready pod shows, in words that no phrase knows: errors that go on, and requests that became slow."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from statistics import median
 
 from quorate.diagnose.case import Case, per_case
 from quorate.diagnose.logs.patterns import Pattern, patterns_of
@@ -19,8 +18,8 @@ MAX_PODS = 3
 REPEATS = 3
 STILL = 12
 """Without times, a pattern is over when so many other messages have followed."""
-MOST = 0.5
-"""With this share of the messages since it began, an error is what the program does, and no exception."""
+MOST, MANY = 0.5, 0.15
+"""With this share of the messages, an error that has always been there is no noise; MANY suffices for an exception."""
 OF_REQUESTS = lazy_regex(
     r"(?i)unauthori[sz]ed|\bforbidden\b|not.?found|no such (?!host|file|device)|validat|invalid (?:user|password|token|credential|input|request|e?mail|param)"
     r"|duplicate|unique.?(?:constraint|violation)|already exists|bad request|RoutingError|no route match|NoRouteFound|No\w+FoundException"
@@ -67,7 +66,7 @@ class LastingError:
         """Whether it is more than noise beside work that goes on."""
         if OF_REQUESTS.search(self.pattern.line.text):
             return bool(self.replaces) and self.share >= MOST
-        return bool(self.replaces) or self.is_new or self.share >= MOST or bool(THROWN.search(self.pattern.text))
+        return bool(self.replaces) or self.is_new or self.share >= (MANY if THROWN.search(self.pattern.text) else MOST)
 
 
 @per_case
@@ -153,12 +152,17 @@ def _slowdown(lines: Sequence[LogLine], where: str) -> Slowdown | None:
     timed = [(line.took, line.at) for line in lines if line.took is not None and not is_probed(line.text)]
     if len(timed) < 2 * SAMPLES:
         return None
-    usual = median(took for took, _ in timed[: max(SAMPLES, len(timed) // 4)])
+    usual = _median(took for took, _ in timed[: max(SAMPLES, len(timed) // 4)])
     limit = max(SLOW, TIMES * usual)
     if min(took for took, _ in timed[-SAMPLES:]) < limit:
         return None
     slow = timed[max(i for i, (took, _) in enumerate(timed) if took < limit) + 1 :]
-    return Slowdown(usual, median(took for took, _ in slow), slow[0][1], where)
+    return Slowdown(usual, _median(took for took, _ in slow), slow[0][1], where)
+
+
+def _median(values: Iterable[float]) -> float:
+    ordered = sorted(values)
+    return ordered[len(ordered) // 2]
 
 
 def _duration(seconds: float) -> str:

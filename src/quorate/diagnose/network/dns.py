@@ -78,7 +78,7 @@ def of_resolver(case: Case, spec: Obj, host: str) -> Reason | None:
     config, right = field_at(spec, "dnsConfig"), "ClusterFirstWithHostNet" if on_host else "ClusterFirst"
     own, servers = [*map(str, config.get("nameservers") or ())], _cluster_dns(case.evidence)
     # NodeLocal DNSCache listens on a link-local address.
-    is_foreign = not any(
+    is_elsewhere = not any(
         a in servers or a.startswith("169.254.") or (not servers and not is_outside(case.evidence, a, "")) for a in own
     )
     start = "svc." if "." in host else f"{case.namespace}.svc"
@@ -86,7 +86,7 @@ def of_resolver(case: Case, spec: Obj, host: str) -> Reason | None:
     fields: Obj = {"dnsPolicy": right}
     if policy == "Default" or (policy == "ClusterFirst" and on_host):
         text = f"dnsPolicy {policy}{' with hostNetwork' if on_host else ''} asks the DNS of the node, which knows no Services"
-    elif policy == "None" and own and is_foreign:
+    elif policy == "None" and own and is_elsewhere:
         text = f"dnsConfig of {case.label} names the nameserver {', '.join(own)}, and the cluster's DNS is {next(iter(servers), 'another')}"
         fields["dnsConfig"] = None
     elif policy == "None" and not is_complete:

@@ -122,6 +122,8 @@ NAMED_LEVEL = lazy_regex(
     |^(?:(C)|(E)|(W)|([NID]))\ \|\ """,
     re.X,
 )
+DEBUG = lazy_regex(r"""^[^a-z]*\b(?:DEBUG|TRACE)\b|level"?[=:] ?"?(?i:debug|trace)\b""")
+"""Such lines go on whatever fails, and would bury the errors."""
 SHORT_LEVELS: Mapping[str, Level] = {
     "F": "fatal",
     "E": "error",
@@ -150,6 +152,8 @@ def parse_lines(lines: Iterable[str]) -> list[LogLine]:
     out: list[LogLine] = []
     for at, text in _whole_lines(lines):
         for line in _known_messages(text) if len(text) <= LONGEST else _messages(text):
+            if line.level == "info" and DEBUG.search(text, 0, 120):
+                continue
             # The source line below a Python stack frame belongs to it.
             below = text[:1].isspace() and bool(out) and out[-1].text.startswith('File "')
             if out and text[:1].isspace() and (more := CONTINUED.match(text)):
