@@ -163,12 +163,8 @@ def imported_by(*arguments: str) -> set[str]:
 
 
 def test_a_diagnosis_of_a_dump_loads_nothing_for_live_clusters_or_pasted_text() -> None:
-    unused = {
-        "quorate.simulator.apiserver",
-        "quorate.sources.cluster.reader",
-        "quorate.sources.kubectl_text",
-        "statistics",
-    }
+    """Its fix is checked in a simulated copy, so it does load the simulator."""
+    unused = {"quorate.sources.cluster.reader", "quorate.sources.kubectl_text", "statistics"}
     assert not (NEVER | unused) & imported_by("diagnose", "--dump", "examples/broken-rollback.tar.xz")
 
 

@@ -20,7 +20,16 @@ from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.objects import annotations_of, field_at, name_of, uid_of, without
 from quorate.kube.patch.json_patch import apply_merge_patch
-from quorate.kube.pod import condition, container_statuses, grace_period, is_ready
+from quorate.kube.pod import (
+    HANDLERS,
+    condition,
+    container_statuses,
+    earliest_kill,
+    grace_period,
+    handler_of,
+    is_ready,
+    period_of,
+)
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import duration_text, parse_duration
 from quorate.model.application import Application, who_must_serve
@@ -153,7 +162,6 @@ class SlowStart:
     is_recovery: bool = False
 
 
-HANDLERS = ("exec", "httpGet", "tcpSocket", "grpc")
 USUAL_START = 10 * SECOND
 """What rehearsals assume for software whose start was not measured."""
 LONG_RECOVERY = 5 * MINUTE
@@ -180,24 +188,10 @@ def first_killing_probe(container: Obj) -> str:
     return next((field for field in KILLING_PROBES if container.get(field)), "")
 
 
-def period_of(probe: Obj) -> Duration:
-    return int(probe.get("periodSeconds") or 10) * SECOND
-
-
-def earliest_kill(probe: Obj) -> Duration:
-    """Return the time from the start of a container to the earliest failure that kills it."""
-    further_tries = int(probe.get("failureThreshold") or 3) - 1
-    return int(probe.get("initialDelaySeconds") or 0) * SECOND + further_tries * period_of(probe)
-
-
 def allows_less_than(container: Obj, start: Duration) -> bool:
     """Whether its probes are set to wait less than this for a start."""
     field = first_killing_probe(container)
     return bool(field) and earliest_kill(container[field]) + period_of(container[field]) < start
-
-
-def handler_of(probe: Obj) -> Obj:
-    return {field: value for field, value in probe.items() if field in HANDLERS}
 
 
 def declared_duration(workload: AuditedWorkload, annotation: str) -> Duration:

@@ -484,6 +484,8 @@ def _rest(progress: Progress) -> Iterator[Request]:
         yield from (ListRequest(r, optional=True) for r in EXPERIMENTS)
         yield from _lists("persistentvolumeclaims", "resourcequotas", "ingresses.networking.k8s.io")
         yield ListRequest(LEASES, "kube-system")
+    if any(case.unhealthy_pods and case.claims for case in progress.troubled):
+        yield ListRequest("persistentvolumes", "cluster")  # A simulated copy starts no pod without its volume.
 
 
 FOLLOW_UPS: tuple[Callable[[Progress], Iterator[Request]], ...] = (

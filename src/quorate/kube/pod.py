@@ -295,3 +295,20 @@ def system_classes() -> tuple[Obj, ...]:
         }
         for name, value, description in _SYSTEM
     )
+
+
+HANDLERS = ("exec", "httpGet", "tcpSocket", "grpc")
+
+
+def period_of(probe: Obj) -> Duration:
+    return int(probe.get("periodSeconds") or 10) * SECOND
+
+
+def earliest_kill(probe: Obj) -> Duration:
+    """Return the time from the start of a container to the earliest failure that kills it."""
+    further_tries = int(probe.get("failureThreshold") or 3) - 1
+    return int(probe.get("initialDelaySeconds") or 0) * SECOND + further_tries * period_of(probe)
+
+
+def handler_of(probe: Obj) -> Obj:
+    return {field: value for field, value in probe.items() if field in HANDLERS}

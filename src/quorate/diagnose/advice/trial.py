@@ -85,6 +85,9 @@ def _simulate(case: Case, finding: Hypothesis, actions: Sequence[Action]) -> Fix
     for action in actions:
         if refusal := _refusal(world, action):
             return FixCheck(objection=f"a simulated API server refuses the change: {refusal}", is_refused=True)
+        # The command ends at a wait that is in vain, and its later steps are never made.
+        if isinstance(action, Wait) and (now := _case_in(world, case)) and now.ready < action.replicas:
+            return FixCheck(skipped="in a simulated copy its pods do not become ready")
     if served := next((ref for ref in unserved if _has_endpoints(world, ref)), None):
         return FixCheck((f"in a simulated copy {served.argument} has endpoints",), helps=True)
     must_go = broken if any(corrects_template(case, action) for action in actions) else []

@@ -1,6 +1,5 @@
 """Causes for which a pod does not finish starting, or its probes fail."""
 
-from quorate.checks.probes import handler_of
 from quorate.diagnose.case import Case, clause, time_to_failure
 from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Strength
@@ -23,6 +22,7 @@ from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.objects import has_condition
+from quorate.kube.pod import handler_of
 from quorate.kube.times import human_duration
 from quorate.model.command import describe
 from quorate.model.fix import Fix, ObjectRef, Step, patch_container

@@ -5,14 +5,13 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 from typing import Literal
 
-from quorate.checks.probes import earliest_kill
 from quorate.diagnose.case import Case, names, per_case
 from quorate.diagnose.hypothesis import Assessment
 from quorate.diagnose.logs.messages import deciding_line
 from quorate.diagnose.pods.probes import events_about, fails_by_itself
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.objects import field_at, status_of
-from quorate.kube.pod import container_statuses, grace_period
+from quorate.kube.pod import container_statuses, earliest_kill, grace_period
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command
 from quorate.model.events import created_at
