@@ -63,7 +63,7 @@ def test_a_user_of_one_namespace_reads_that_one() -> None:
             raise RequestError("forbidden")
         return objects[resource]
 
-    client: Any = SimpleNamespace(list=list_allowed, begin=lambda: None, namespace="default", now=1, source="prod")
+    client: Any = SimpleNamespace(list=list_allowed, begin=lambda: None, namespace="default", now=1, source="prod", secret_values=None)
     read = read_cluster(client)
     assert read.namespaces == ("default",) and read.list("pods") and not read.was_read("persistentvolumes")
     allowed.clear()
@@ -91,7 +91,7 @@ def test_a_drain_does_not_pass_if_what_may_block_it_is_forbidden(
         return objects.get(resource, [])
 
     client = SimpleNamespace(
-        list=list_allowed, begin=lambda: None, namespace="default", now=1, source="prod", context=""
+        list=list_allowed, begin=lambda: None, namespace="default", now=1, source="prod", context="", secret_values=None
     )
     monkeypatch.setattr(Input, "cluster", client)
     code, out, _ = run(capsys, "node/node-0", "--what-if", "drain", "-o", "json", *words.split())
