@@ -63,7 +63,9 @@ def test_a_user_of_one_namespace_reads_that_one() -> None:
             raise RequestError("forbidden")
         return objects[resource]
 
-    client: Any = SimpleNamespace(list=list_allowed, begin=lambda: None, namespace="default", now=1, source="prod", secret_values=None)
+    client: Any = SimpleNamespace(
+        list=list_allowed, begin=lambda: None, namespace="default", now=1, source="prod", secret_values=None
+    )
     read = read_cluster(client)
     assert read.namespaces == ("default",) and read.list("pods") and not read.was_read("persistentvolumes")
     allowed.clear()

@@ -284,11 +284,11 @@ UNFIT = (
 @pytest.mark.parametrize(
     ("conditions", "events", "message"),
     [
-        ("", "", "the scheduler does not work, or schedulerName"),
+        ("", "", "scheduler default-scheduler does not work"),
         (
             "Conditions:\n  Type  Status\n  PodScheduled  False\n",
             f"  Type  Reason  Age  From  Message\n  Warning  FailedScheduling  2m  default-scheduler  {UNFIT}",
-            "the labels that its node affinity asks for",
+            "the labels that its nodeSelector or node affinity asks for",
         ),
     ],
 )

@@ -51,6 +51,7 @@ from quorate.model.external_owners import ManagedFieldsEntry, managed_fields_of,
 from quorate.model.fix import Delete, ObjectRef
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import log_of, messages_of
+from quorate.model.logs.recovery_messages import AILING, NOT
 from quorate.model.pod_state import PodState, Stage, as_failed, held_up_by_other, state_of
 from quorate.model.unknown_fields import UNNAMED_CONTAINER, is_from_text
 from quorate.model.wording import some, verb
@@ -502,7 +503,15 @@ class Case(DiagnosedObject):
 
     def is_late(self, pod: PodState) -> bool:
         """Whether the pod has been in its stage for longer than its start may take."""
-        return pod.in_stage_for(self.now, self.startup_limit(pod)) and not self.awaited_job(pod)
+        return pod.in_stage_for(self.now, self.startup_limit(pod)) and not (self.awaited_job(pod) or self.advances(pod))
+
+    def advances(self, pod: PodState) -> bool:
+        """Whether the first run of an init container logs new work, with no failure and no word of waiting."""
+        if pod.stage != "init" or pod.exit is not None or pod.in_stage_for(self.now, LONGEST_START):
+            return False
+        last = self.log_of(pod)[-3:]
+        is_well = all(w.level in ("", "info") and not NOT.search(w.text) and not AILING.search(w.text) for w in last)
+        return is_well and len({w.text for w in last}) == 3 and self.now - (last[-1].at or 0) < MINUTE
 
     def log_of(self, pod: PodState, container: str | None = None) -> Sequence[LogLine]:
         """Return the log of a container that is most informative, by default of the one that blocks the pod."""

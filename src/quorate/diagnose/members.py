@@ -18,6 +18,7 @@ NOT_ASKED = "the members were not asked"
 PRIMARY = lazy_regex(r"(?i)^(?:primary|master|leader|writer|rw)$")
 REPLICA = lazy_regex(r"(?i)^(?:replica|slave|standby|secondary|follower|reader|read|ro)$")
 """Values of the labels by which operators and charts tell the members apart."""
+_HANGS = lazy_regex(r"(?i)timed? ?out|deadline")
 
 
 @per_case
@@ -43,10 +44,13 @@ def problems_of(case: Case) -> list[Problem]:
 
 
 def _is_only_late(case: Case, group: GroupStatus) -> bool:
-    """Whether a query timed out once, as on a busy node, while the pods are ready and the logs show no trouble in them or their callers."""
+    """Whether a query timed out as on a busy node: once and nobody suffers, or while its callers get answers, if only errors."""
     late = [m for m in group.members if m.answer.outcome == "timeout" and m.pod]
     is_read = all(case.evidence.log(m.pod, c["name"]) for m in late if m.pod for c in m.pod["spec"]["containers"][:1])
     callers = [case.other(caller) for service in case.services for caller, _ in case.callers_of(service)]
+    complaints = [problem.text for caller in callers for problem in logged_problems(caller)]
+    if complaints and not case.unhealthy_pods and not any(map(_HANGS.search, complaints)):
+        return True
     is_quiet = not any(
         c.unhealthy_pods or logged_problems(c) or lasting_errors(c) or slowdown_of(c) for c in (case, *callers)
     )

@@ -218,7 +218,7 @@ def _shared(evidence: Evidence, objects: set[str], diagnoses: list[Diagnosis]) -
     commands = dict.fromkeys(c for f in findings for c in f.advice.steps)
     common = replace(
         findings[0],
-        sentence=findings[0].title,
+        sentence=findings[0].sentence if len({f.sentence for f in findings}) == 1 else findings[0].title,
         evidence_for=tuple(items.values()),
         evidence_against=(),
         missing=(),

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.hypothesis import BlastRadius
-from quorate.diagnose.members import problems_of
+from quorate.diagnose.members import group_of, problems_of
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ALONE
 from quorate.kube import Obj
@@ -130,10 +130,13 @@ def earliest(times: Iterable[Instant | None]) -> Instant | None:
 
 
 def unread_evidence(case: Case) -> list[Symptom]:
-    """Ready pods do not show that they work: a workload is not healthy if its events or all its logs could not be read."""
+    """Ready pods do not show that they work: a workload is not healthy if its events, all its logs or all its members could not be read."""
     logs = {f"log of {pod.name}" for pod in case.pods}
     if not case.has_pods or not case.in_stage("ready"):
         return []
+    group = group_of(case)
+    if group and all(member.answer.outcome in ("timeout", "unreachable") for member in group.members):
+        return [Symptom("unread", f"{case.ready} of {case.desired} ready, but no member has answered", case.label)]
     gaps = [u for u in case.evidence.unread if u.namespace in ("", case.namespace) and u.resource in (*logs, "events")]
     if not gaps or (
         gaps[0].resource != "events" and any(case.log_of(p, c["name"]) for p in case.pods for c in p.containers)

@@ -19,7 +19,7 @@ from quorate.diagnose.storage import VolumePath
 from quorate.diagnose.telemetry import alert_about
 from quorate.kube import Obj
 from quorate.kube.claims import is_growing, requested_storage
-from quorate.kube.clock import DAY, MINUTE
+from quorate.kube.clock import DAY, SECOND
 from quorate.kube.objects import WORKLOADS, label_of, name_of, status_of
 from quorate.kube.pod import claim_names
 from quorate.kube.regexes import lazy_regex
@@ -315,7 +315,7 @@ def _began_empty(server: Case, problem: LoggedProblem) -> Hypothesis | None:
     client, made = problem.case, created_at(server.obj)
     for pod in server.in_stage("ready"):
         began, kept = created_at(pod.pod), volatile_place(pod)
-        if made is None or began is None or began - made < 10 * MINUTE or not kept:
+        if made is None or began is None or began - made < 10 * SECOND or not kept:
             continue
         if any((created_at(p.pod) or began) < began for p in client.pods):
             summary = f"{server.label} keeps its data in {kept}: its new pod began empty {server.age(began)} ago"

@@ -36,7 +36,7 @@ from quorate.diagnose.nodes.states import (
     taint_text,
     untolerated_taints,
 )
-from quorate.diagnose.rollouts import advice_with_rollback
+from quorate.diagnose.rollouts import advice_with_rollback, revision_before_trouble, with_rollback
 from quorate.diagnose.workload import ROLLED_OUT, pods_on, workload_of
 from quorate.kube import Obj
 from quorate.kube.claims import affinity_expressions
@@ -174,6 +174,9 @@ def taints_untolerated(case: Case, blocked: UnschedulablePods) -> Explanation | 
         )
         return Explanation(why, fix, nodes, "The nodes take no pods at present")
     ordinary = [t for t in taints if t["key"] not in CONTROL_PLANE]
+    if taints and not ordinary and nodes and pod.spec.get("nodeSelector"):
+        why = f"its nodeSelector allows only {node_names(nodes)}, and {why}"
+        return Explanation(why, Fix("Correct its nodeSelector: the control plane is not for ordinary pods"), nodes)
     if taints and not ordinary:
         summary = (
             "Let the pods run on a worker, or add one. Only if the control plane is meant to run them, remove its taint"
@@ -343,14 +346,20 @@ def _shortage(case: Case, blocked: UnschedulablePods, resource: str) -> Explanat
         summary = f"Request less {resource}: even an empty node is too small. Or add larger nodes"
     elif is_tied:
         summary = f"Free {resource} on {node_names(blocked.nodes)}: move pods whose data is not there. Or request less"
-    smaller = _smaller_request(case, pod, resource, room)
+    is_new = revision_before_trouble(case) is not None  # What has worked before is better than a guess.
+    smaller = None if is_new else _smaller_request(case, pod, resource, room)
     fix = Fix(
         summary,
         (describe("node", room.node) if room else describe("nodes"), *filter(None, [smaller])),
         "a change of requests restarts all pods; request no less than it really uses" if smaller else "",
         (Remedy("resources", case.label, (("resource", resource),), as_settings(smaller) if smaller else None),),
     )
-    return Explanation(why, fix, blocked.nodes if is_tied else (), suspect=component_down(case.evidence, *AUTOSCALERS))
+    return Explanation(
+        why,
+        with_rollback(case, fix),
+        blocked.nodes if is_tied else (),
+        suspect=component_down(case.evidence, *AUTOSCALERS),
+    )
 
 
 def _smaller_request(case: Case, pod: PodState, resource: str, room: FreeCapacity | None) -> Patch | None:

@@ -17,7 +17,7 @@ from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.telemetry import DEGRADED, signs_about, troubled_callers
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
-from quorate.kube.objects import all_containers_in, containers_in, resources_of, status_of
+from quorate.kube.objects import all_containers_in, annotations_of, containers_in, resources_of, status_of
 from quorate.kube.pod import condition
 from quorate.kube.quantity import add, parse
 from quorate.kube.regexes import lazy_regex
@@ -69,6 +69,9 @@ def crash_out_of_memory(case: Case) -> Hypothesis | None:
         assessment.missing("SIGKILL without the reason OOMKilled: something else may have killed it")
     sentence = f"{clause(crash.pods, 'crashes')}: {'init ' if pod.init else ''}container {pod.container} uses more memory than "
     sentence += f"its limit of {limit}" if limit else "the node has left"
+    defaults = annotations_of(pod.pod).get("kubernetes.io/limit-ranger") or ""
+    if re.search(rf"memory[\w, -]* limit for (?:init )?container {re.escape(pod.container)}(?:;|$)", defaults):
+        sentence += ", which is the default of a LimitRange: it has no limit of its own"
     summary = "Raise the memory limit (and request) above what it needs, or reduce its memory use. Begin with twice the limit, and look at what it then uses"
     advice = _raise_memory(case, pod, summary)
     if limit and (own := _runtime(case, container)) and own.size > SHARE * parse(limit):

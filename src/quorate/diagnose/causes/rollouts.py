@@ -1,5 +1,7 @@
 """Causes for which a rollout does not finish."""
 
+from dataclasses import replace
+
 from quorate.checks import misconfigurations
 from quorate.diagnose.advice.source import field_above
 from quorate.diagnose.advice.steps import as_advice
@@ -146,6 +148,9 @@ def partition_forgotten(case: Case) -> Hypothesis | None:
     if case.unhealthy_pods:
         assessment.contradicts("not all of its pods are ready: the update may be held back on purpose")
     sentence = f"the partition of {case.partition} keeps {names(pods)} on an older revision{case.lasting(since)}"
+    if since is not None and case.now - since < CANARY and not case.unhealthy_pods and len(pods) < len(case.pods):
+        advice = replace(advice, title=f"If this is a canary, nothing has to be done yet. {advice.title}")
+        return assessment.finding(sentence, advice, severity="progress")
     return assessment.finding(sentence, advice)
 
 
@@ -204,6 +209,10 @@ def rollout_in_progress(case: Case) -> Hypothesis | None:
         assessment.proves(f"{unhealthy[0].name} waits for Job/{job}, which runs", f"Job/{job} status")
         do = f"Wait until Job/{job} is done. Do not go back to an earlier revision, or delete the Job, while it changes the data"
         advice = Fix(do, (case.show_logs(f"job/{job}", all_containers=True),))
+    elif unhealthy and all(map(case.advances, unhealthy)):
+        assessment.suggests(
+            f"init container {unhealthy[0].container} is at work: {case.log_of(unhealthy[0])[-1].text[:200]}"
+        )
     elif last is not None and case.now - last.at <= _patience(case, each):
         assessment.proves(f"{last.message} {case.age(last.at)} ago", last.regarding, last.at)
     if any(p.stage in ("crashing", "image", "config", "failed", "lost") for p in unhealthy):

@@ -81,7 +81,7 @@ VAGUE = lazy_regex(
 """Lines that say that something failed, but not why."""
 ROOT = lazy_regex(r"^\s*Caused by: |^Uncaught\b|^panic: |^PHP Fatal error")
 THROWN = lazy_regex(
-    r"(?:^|[\]|>:] ?)[\w.$\\:]*(?:Error|Exception|Exit|Interrupt|Fault|OutOfRange|NotFound)\b(?: \[\w+\])?: |\((?:\w+::)*\w*(?:Error|Exception)\)$"
+    r"(?:^|[\]|>:] ?)[\w.$\\:]*(?:Error|Exception|Exit|Interrupt|Fault|OutOfRange|NotFound)\b(?: \[\w+\])?: |^(?:\w+\.)+[A-Z]\w+: |\((?:\w+::)*\w*(?:Error|Exception)\)$"
 )
 """How runtimes begin, or Ruby ends, the message of an exception."""
 PANICKED = lazy_regex(r"panicked at \S+:\d+:\d+:$")

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from quorate.diagnose.advice.settings import patch_config_map
 from quorate.diagnose.case import Case
@@ -162,9 +162,8 @@ def _of_member(case: Case, host: str, service: Obj) -> Reason | None:
         patch = Patch(ref, {"spec": {"serviceName": name}}, recreate="orphan")
         return Reason(text, Fix(summary, (patch, restart(ref))), ref)
     if owner and owner is not case.obj and not pod and desired_pods(owner) and first not in case.other(owner).missing:
-        return _corrected(
-            case, f"{label_of(owner)} has no pod {first}: it has {desired_pods(owner)} replicas", host, ""
-        )
+        text = f"{label_of(owner)} has no pod {first}: it has {desired_pods(owner)} replicas"
+        return replace(_corrected(case, text, host, ""), server=owner)  # It may have been scaled down too far.
     is_down = not (pod is not None and is_ready(pod)) if first != name else not case.ready_behind(service)
     server = owner or next(iter(case.servers_of(service)), None)
     if not is_down or server is None:

@@ -31,6 +31,9 @@ _NO_WORK = lazy_regex(
 )
 _OWN_HOST = lazy_regex(r"(?<![\d.])(?:127\.0\.0\.1|localhost|\[::1\])")
 _STARTS = lazy_regex(r"\b(?:listen\w*|running|serving|started|bound|ready|local|server|available)\b", re.I)
+_BINDS_LOCALLY = lazy_regex(
+    r"""(?i)\s*(?:[\w.-]*[_.-])?(?:bind|listen)[\w-]*[\s=:'"]+(?:127\.0\.0\.1|localhost)(?:[\s,'"-]|::1)*"""
+)
 _BINDS = lazy_regex(r"(?:^|[_.-])(?:bind\w*|listen\w*)|^(?:host|addr\w*|ip|b|\w+_urls|\w+_run_host)$", re.I)
 
 
@@ -159,7 +162,7 @@ def _without_options(container: Obj) -> tuple[str, str]:
 
 
 def listens_elsewhere(route: Route) -> Break | None:
-    """By its log the container listens only for its own pod, or on another port."""
+    """By its log or its settings the container listens only for its own pod, or on another port."""
     if (found := _server(route)) is None:
         return None
     case, pod, container, number = found
@@ -168,11 +171,20 @@ def listens_elsewhere(route: Route) -> Break | None:
         return None
     log = [line.text for line in case.log_of(pod, name)]
     own = [t for t in log if re.search(rf"(?<![\d.]){number}\b", t) and _STARTS.search(t) and not OF_SERVER.search(t)]
+    if route.failure is not None and not any(
+        re.search(r"0\.0\.0\.0|\[?::\]?[:\"]|\*:", t) for t in own
+    ):  # Many log no address.
+        lines = {
+            s.where: f"{s.key} {s.value}".strip()
+            for s in case.settings
+            if _BINDS_LOCALLY.fullmatch(f"{s.key} {s.value}")
+        }
+        own = [f"{where} has {text}" for where, text in lines.items()] or own
     if own and all(map(_OWN_HOST.search, own)):
         fact = f"container {name} listens on this port only for its own pod (127.0.0.1): {own[0].strip()[:160]}"
         advice = Fix("Let it listen on 0.0.0.0", (list_variables(case),), REPLACED)
         for bind in case.settings:
-            if (local := _OWN_HOST.search(bind.value)) and _BINDS.search(bind.key):
+            if (local := _OWN_HOST.search(bind.value)) and _BINDS.search(bind.key or bind.value.partition(" ")[0]):
                 advice = correct_setting(case, bind, local[0], "0.0.0.0")
         broken = _unserved(route, case, pod, number, fact, advice)
         is_untried = (

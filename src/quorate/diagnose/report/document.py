@@ -11,7 +11,7 @@ from quorate.diagnose.members import NOT_ASKED
 from quorate.diagnose.playbook_run import PlaybookRun
 from quorate.diagnose.report.data import report
 from quorate.diagnose.request import DiagnosisResult
-from quorate.diagnose.shared_causes import SharedCause, by_importance, independent
+from quorate.diagnose.shared_causes import SHARED_KINDS, SharedCause, by_importance, independent
 from quorate.diagnose.workload import KINDS, OTHERS
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.times import human_duration, time_text
@@ -219,7 +219,9 @@ def _healthy(hidden: Sequence[Diagnosis], adjective: str) -> Iterator[Block]:
         yield Paragraph(f"{_counted(healthy, adjective)} healthy", "good")
     if unread := [d for d in hidden if _is_unread(d)]:
         names = some([d.title for d in unread], MAX_NAMES)
-        yield Paragraph(f"{_counted(unread, adjective)} ready, but unknown without logs or events: {names}", "warning")
+        yield Paragraph(
+            f"{_counted(unread, adjective)} ready, but unknown without logs, events or answers: {names}", "warning"
+        )
     for members in dict.fromkeys(d.members for d in hidden if d.members):
         yield _line(f"{some([d.title for d in hidden if d.members == members], MAX_NAMES)}: {members}", "dim")
     if steps := next((d.next_steps for d in hidden if d.next_steps), ()):
@@ -250,7 +252,7 @@ def _shared_cause(cause: SharedCause) -> Section:
     """Return the cause once, with a line for each workload: how far it serves, and what it has on a node at fault."""
     finding, now = cause.finding, cause.dependents[0].diagnosis.at
     has_namespaces = len({d.diagnosis.namespace for d in cause.dependents}) > 1
-    is_node = finding.sentence == finding.title
+    is_node = cause.objects[:1] != () and cause.objects[0].startswith(SHARED_KINDS)
     rows = []
     for dependent in cause.dependents:
         found = dependent.diagnosis
@@ -258,7 +260,7 @@ def _shared_cause(cause: SharedCause) -> Section:
         effects = (found.blast_radius.text(), *(f"{label}: {some(names, MAX_NAMES)}" for label, names in held if names))
         cells = (found.namespace if has_namespaces else "", Span(found.title, "strong"), "; ".join(effects))
         rows.append(Row(cells, [Span(f"also: {p.sentence}", "warning") for p in dependent.other_problems]))
-    sentence = Paragraph("" if is_node else finding.sentence, hang=2)
+    sentence = Paragraph("" if finding.sentence == finding.title else finding.sentence, hang=2)
     blocks = [Table((), rows, prose=20), sentence, *_evidence(finding, now, verbose=False), *_advice(finding)]
     return Section((Span(cause.heading, "bad"), _since(now, finding.since)), blocks, indent=2)
 
