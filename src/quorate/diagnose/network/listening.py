@@ -182,15 +182,18 @@ def listens_elsewhere(route: Route) -> Break | None:
         own = [f"{where} has {text}" for where, text in lines.items()] or own
     if own and all(map(_OWN_HOST.search, own)):
         fact = f"container {name} listens on this port only for its own pod (127.0.0.1): {own[0].strip()[:160]}"
-        advice = Fix("Let it listen on 0.0.0.0", (list_variables(case),), REPLACED)
+        advice, holder = Fix("Let it listen on 0.0.0.0", (list_variables(case),), REPLACED), None
         for bind in case.settings:
             if (local := _OWN_HOST.search(bind.value)) and _BINDS.search(bind.key or bind.value.partition(" ")[0]):
-                advice = correct_setting(case, bind, local[0], "0.0.0.0")
+                advice, holder = correct_setting(case, bind, local[0], "0.0.0.0"), bind.holder
+        advice = replace(
+            advice, risk="; ".join(filter(None, ("every pod can reach it then: it should demand a login", advice.risk)))
+        )
         broken = _unserved(route, case, pod, number, fact, advice)
         is_untried = (
             case.is_asked_for and len(pod.containers) == 1 and not is_probed and not any(map(SERVED.search, log))
         )
-        return replace(broken, certain=True, alone=is_untried)
+        return replace(broken, certain=True, alone=is_untried, objects=(holder, *broken.objects))
     ports = sorted(logged_ports(case.evidence, pod.pod, name))
     if own or not ports or {*ports} & {p.get("containerPort") for p in container.get("ports") or ()}:
         return None
