@@ -154,7 +154,7 @@ def login_refused(case: Case) -> Hypothesis | None:
     what += "".join(
         f", which was changed about {case.age(c.at)} ago" for c in changes_of(case) if c.holder == secret.label
     )
-    fix = fault.fix(writes, *fault.restart)
+    fix = fault.fix(writes)  # A restart helps only after the correction, and ends the pods that still serve.
     return fault.finding(what, fix, [secret.label], suspect=_failing_maker(case, secret))
 
 

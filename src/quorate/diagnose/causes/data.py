@@ -14,7 +14,7 @@ from quorate.diagnose.members import keepers_of
 from quorate.diagnose.network.servers import server_of, troubled_clients
 from quorate.diagnose.network.settings import settings_of
 from quorate.diagnose.pods.containers import volatile_place
-from quorate.diagnose.rollouts import advice_with_rollback
+from quorate.diagnose.rollouts import advice_with_rollback, latest_changes
 from quorate.diagnose.storage import VolumePath
 from quorate.diagnose.telemetry import alert_about
 from quorate.kube import Obj
@@ -185,6 +185,8 @@ def data_version(case: Case) -> Hypothesis | None:
         else None
     )
     older = f"{tagged[1]}:{version}" if tagged else placeholder("image of that version")
+    ran = (c.old for c in latest_changes(case) if c.what.startswith("image") and c.new == image)
+    older = next((old for old in ran if re.match(rf"{re.escape(older)}\b", old)), older)  # That tag is known to exist.
     exact = advice_for(problem)
     if served := [p for p in case.in_stage("ready") if any(c.get("image") == image for c in p.containers)]:
         do = f"Keep the image for {names(served)}. Copy the data of {names(problem.pods)}, then upgrade it"

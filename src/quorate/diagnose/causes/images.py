@@ -8,7 +8,7 @@ from quorate.diagnose.hypothesis import Depth, Hypothesis
 from quorate.diagnose.nodes.scheduling import allowed_nodes
 from quorate.diagnose.pods.images import KNOWN, FailingPull, architecture_advice, architecture_of, failing_pulls
 from quorate.diagnose.rollouts import advice_with_rollback
-from quorate.kube.names import registry, registry_host
+from quorate.kube.names import registry
 from quorate.kube.objects import WORKLOADS, name_of
 from quorate.model.command import Command, kubectl, placeholder
 from quorate.model.fix import Fix, Manual, patch_container, patch_pod_spec
@@ -128,8 +128,5 @@ def _create_secret(case: Case, pull: FailingPull, secret: str) -> Command:
 
 
 def _check_connection(case: Case, pull: FailingPull, summary: str) -> Fix:
-    # The image for the check must come from another registry.
-    tools = "registry.k8s.io/e2e-test-images/busybox:1.29-4" if registry(pull.image) == "docker.io" else "busybox"
-    debug = kubectl("debug", f"node/{pull.first.node or placeholder('node')}", it=True, image=tools)
-    look_up = debug.running("nslookup", registry_host(pull.image).partition(":")[0])
-    return Fix(summary, (look_up,) if pull.error in ("unresolved", "unreachable") else ())
+    # A debug pod would need an image, too, and kubectl waits for it without end.
+    return Fix(summary, (case.describe("pod", pull.first.name),))

@@ -32,7 +32,9 @@ class RefusedAccess:
 
     @property
     def verbs(self) -> list[str]:
-        """Who reads needs all ways to read: else it is refused the next one."""
+        """Who reads needs all ways to read: else it is refused the next one. A leader election also writes its Lease."""
+        if self.resource == "leases":
+            return list(dict.fromkeys(("get", "create", "update", self.verb)))
         return ["get", "list", "watch"] if self.verb in ("get", "list", "watch") else [self.verb]
 
 

@@ -14,7 +14,7 @@ from quorate.kube.objects import field_at, status_of
 from quorate.kube.pod import container_statuses, earliest_kill, grace_period
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command
-from quorate.model.events import created_at
+from quorate.model.events import created_at, instant
 from quorate.model.logs.messages import messages_of
 from quorate.model.pod_state import LEAKS, Exit, PodState, exit_of
 from quorate.model.unknown_fields import UNKNOWN_EXIT_CODE
@@ -127,7 +127,8 @@ def _each_container(pod: PodState) -> Iterator[PodState]:
     ]
     for status in (*container_statuses(pod.pod), *sidecars):
         ended, restarts = exit_of(field_at(status, "lastState", "terminated")), int(status.get("restartCount") or 0)
-        yield replace(pod, container=status["name"], init=status in sidecars, exit=ended, restarts=restarts, reason="")
+        one = replace(pod, container=status["name"], init=status in sidecars, exit=ended, restarts=restarts, reason="")
+        yield replace(one, running_since=instant(field_at(status, "state", "running").get("startedAt")))
 
 
 def _ended_lately(case: Case, pod: PodState) -> bool:
@@ -136,7 +137,7 @@ def _ended_lately(case: Case, pod: PodState) -> bool:
         return pod.stage == "unready"
     run = pod.exit.duration or 0
     if pod.stage == "ready" and run < MINUTE and pod.running_since is not None:  # It has outlived a crash loop.
-        return case.now - pod.running_since < 3 * run
+        return case.now - pod.running_since < max(3 * run, MINUTE // 2)
     return case.now - pod.exit.finished < max(LATELY, min(2 * run, HOUR) if run < LEAKS else 0)
 
 
