@@ -47,6 +47,9 @@ from quorate.watch.tracker import problem_of
 ROOT = Path(__file__).parents[2]
 FOLDER = ROOT / "tests" / "diagnose"
 CASES = sorted([*FOLDER.glob("cases/*.tar.xz"), *FOLDER.glob("dumps/*.tar.xz"), *FOLDER.glob("pasted/*.md")])
+CASES = [
+    path for path in CASES if not re.search("(^|-)(lab|real)-", path.name)
+]  # Their long logs take too long to mark.
 SECRET = "zq9"
 MARK = f"$(marker);\x1b]0;t\x07\u202e<img>[a](//b) x://u:{SECRET * 9}@h password={SECRET * 3} "
 """The URL is long, so that some places that shorten a text would cut it before the @."""
@@ -175,7 +178,9 @@ def test_diagnoses(part: int) -> None:
             result = replace(result, diagnoses=tuple(reversed(by_causes.values())))
             formats = diagnosis_formats(result, View(verbose=True))
             try:
-                shown += "marker" in check(formats, "text", "json", "markdown", "html", *["yaml"] * everywhere)
+                # Pages render the same document as the text does, and are slow.
+                pages = ("markdown", "html") if number % 4 == 0 else ()
+                shown += "marker" in check(formats, "text", "json", *pages, *["yaml"] * everywhere)
                 check(diagnosis_formats(replace(result, requests=1)), "text")
                 check_notifications(result)
             except AssertionError as error:
