@@ -106,6 +106,13 @@ def test_several_at_once(tmp_path: Path, objects: list[Obj]) -> None:
     assert keyed(Dump(paths).objects) == keyed(objects)
 
 
+def test_a_large_file_is_read_in_place(tmp_path: Path, objects: list[Obj], monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("quorate.sources.dump.documents.LARGE", 1)
+    assert keyed(Dump([get_yaml(tmp_path / "a", objects, {})]).objects) == keyed(objects)
+    monkeypatch.setattr("quorate.sources.dump.reader.parse_documents", None)
+    assert keyed(Dump([get_json(tmp_path / "b", objects, {})]).objects) == keyed(objects)
+
+
 # -- bad input
 
 

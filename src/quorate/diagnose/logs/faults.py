@@ -15,8 +15,10 @@ from quorate.diagnose.network.servers import possible_servers, runs, server_of
 from quorate.diagnose.network.settings import Setting, setting_in
 from quorate.diagnose.pods.configuration import changes_before
 from quorate.diagnose.target import workloads
-from quorate.diagnose.workload import ROLLED_OUT
-from quorate.kube.objects import uid_of
+from quorate.diagnose.workload import ROLLED_OUT, pods_of
+from quorate.kube import Obj
+from quorate.kube.objects import containers_in, uid_of
+from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import Evidence, remembered
 from quorate.model.fix import Fix, ObjectRef, Step, restart
@@ -172,11 +174,19 @@ def complaints_about(server: Case, *kinds: str) -> list[Fault]:
 @remembered
 def _by_server(evidence: Evidence) -> dict[str, list[LoggedProblem]]:
     found: dict[str, list[LoggedProblem]] = {}
-    for workload in workloads(evidence):
+    for workload in (w for w in workloads(evidence) if _may_complain(evidence, w)):
         for problem, server in _with_servers(Case(evidence, workload)):
             if server is not None and server.obj is not workload:
                 found.setdefault(uid_of(server.obj), []).append(problem)
     return found
+
+
+def _may_complain(evidence: Evidence, workload: Obj) -> bool:
+    """Most workloads of a large cluster are ready, and their logs were not read."""
+    return any(
+        not is_ready(pod) or any(evidence.timed_log(pod, c["name"]) for c in containers_in(pod["spec"]))
+        for pod in pods_of(evidence, workload)
+    )
 
 
 @per_case

@@ -3,12 +3,15 @@
 import base64
 import binascii
 import json
+import mmap
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from functools import lru_cache
 from itertools import pairwise
 from typing import Any
 
+import msgspec
 import orjson
 
 from quorate.kube import Obj, api_resources, go_yaml
@@ -17,7 +20,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.model.command import without_placeholders
 from quorate.model.redaction import SecretValues
 from quorate.model.unknown_fields import LINE_BREAK
-from quorate.sources.dump.files import Logs
+from quorate.sources.dump.files import DumpFile, Logs
 
 RESOURCE_ALIASES = {
     "pvcs": "persistentvolumeclaims",
@@ -35,6 +38,25 @@ class ParseError(Exception):
 
     is_cut_off = False
     """Whether a list is truncated. A partial dump must not look complete."""
+
+
+LARGE = 32 << 20
+
+
+def large_json(file: DumpFile) -> list[Any]:
+    """Return the document of a large JSON file on disk; none if it is anything else, or has an error.
+
+    Parsing it in place takes half the time and memory of reading it first.
+    """
+    if file.on_disk is None or file.size < LARGE:
+        return []
+    with (
+        suppress(OSError, ValueError, RecursionError, msgspec.DecodeError),
+        file.on_disk.open("rb") as stream,
+        mmap.mmap(stream.fileno(), 0, access=mmap.ACCESS_READ) as data,
+    ):
+        return [msgspec.json.decode(data)]
+    return []
 
 
 def parse_documents(data: bytes, logs: Logs) -> Iterator[Any]:

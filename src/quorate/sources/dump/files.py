@@ -69,6 +69,7 @@ class DumpFile:
     modified: float
     size: int
     tail: Callable[[int], bytes]
+    on_disk: Path | None = None
 
     def read(self) -> bytes:
         return self.tail(self.size)
@@ -112,7 +113,7 @@ def _on_disk(path: Path) -> DumpFile:
             stream.seek(max(0, status.st_size - size))
             return stream.read(size)
 
-    return DumpFile(str(path), status.st_mtime, status.st_size, tail)
+    return DumpFile(str(path), status.st_mtime, status.st_size, tail, path)
 
 
 def _end_of(data: bytes, size: int) -> bytes:

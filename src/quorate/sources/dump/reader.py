@@ -20,7 +20,7 @@ from quorate.model.measurements import ClaimKey, VolumeStats, stats_of_summary
 from quorate.model.not_judged import NotJudged
 from quorate.model.redaction import SecretValues
 from quorate.model.wording import some
-from quorate.sources.dump.documents import ParseError, kind_from_path, parse_documents, unfold
+from quorate.sources.dump.documents import ParseError, kind_from_path, large_json, parse_documents, unfold
 from quorate.sources.dump.files import (
     ARCHIVE_SUFFIXES,
     MANIFEST_SUFFIXES,
@@ -227,7 +227,7 @@ class Dump:
         if is_markdown and self._read_text(file, alone=alone):
             return
         try:
-            documents = list(parse_documents(file.read(), self.logs))  # half of a file adds nothing
+            documents = large_json(file) or list(parse_documents(file.read(), self.logs))  # half a file adds nothing
         except ParseError as error:
             if error.is_cut_off or is_markdown or not self._read_text(file, alone=alone):
                 raise
