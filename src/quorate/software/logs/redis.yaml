@@ -26,8 +26,8 @@ phrases:
   meaning: 'it cannot write its data to disk, and refuses writes until it can'
   examples: 'MISCONF Redis is configured to save RDB snapshots, but it''s currently unable to persist to disk.'
 - kind: full
-  pattern: "OOM command not allowed when used memory > 'maxmemory'"
-  examples: "OOM command not allowed when used memory > 'maxmemory'."
+  pattern: "command not allowed when used memory > 'maxmemory'" # redis-py 5.2.1 cuts off the code OOM
+  examples: ["OOM command not allowed when used memory > 'maxmemory'.", "command not allowed when used memory > 'maxmemory'."]
 - kind: no-leader
   pattern: 'CLUSTERDOWN (?!Hash slot not served)|MASTERDOWN Link with MASTER is down|No master found for|All sentinels are unreachable'
   examples: ['CLUSTERDOWN The cluster is down', 'redis.sentinel.MasterNotFoundError: No master found for ''mymaster''']
