@@ -132,6 +132,7 @@ def from_a_start(cluster: ScenarioCluster) -> str:
         ordinals={"start": 5}, updateStrategy={"type": "RollingUpdate", "rollingUpdate": {"partition": 2}}
     )
     cluster.set_image(STS, name, "registry.example.com/app:2.0")
+    cluster.run(35 * MINUTE)  # Until then it is a canary.
     return _wait(cluster, name)
 
 

@@ -96,7 +96,7 @@ def test_an_update_is_not_blamed_if_pods_that_it_did_not_touch_fail_too(cluster:
     def update_rule() -> tuple[str, str]:
         book = diagnosis_of(cluster, name).playbook
         assert book is not None
-        return next((r.result, r.message) for r in book.rules if r.summary == "It began with an update")
+        return next((r.result, r.message) for r in book.rules if r.rule.summary == "It began with an update")
 
     assert update_rule()[0] == "correlated"
     cluster.inject("pod-crashing", pod=f"{name}-0", namespace=NAMESPACE)

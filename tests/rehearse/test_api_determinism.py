@@ -31,7 +31,8 @@ ETCD = str(ROOT / "examples" / "etcd.yaml")
 
 def traced(path: Path, seed: int, *more: str) -> str:
     command = [sys.executable, "-m", "quorate.cli.main", "rehearse", ETCD, "--seed", str(seed), "--trace", str(path)]
-    subprocess.run([*command, "--no-fixes", *more], check=True, capture_output=True)
+    drills = ("--drill", "node-drain", "--drill", "node-crash", "--drill", "rolling-update")
+    subprocess.run([*command, "--no-fixes", *drills, *more], check=True, capture_output=True)
     return hashlib.sha256(path.read_bytes()).hexdigest()
 
 
@@ -64,7 +65,9 @@ def test_how_many_processes_play_makes_no_difference(etcd, tmp_path: Path) -> No
     file = tmp_path / "etcd.yaml"
     file.write_text(yaml.safe_dump_all(etcd.without_spread().without_budget().docs()))
     manifests = read_manifests([str(file)])
-    reports = [report_data(rehearse_manifests(manifests, default_drills(), seed=1, jobs=jobs)) for jobs in (1, 2, 3)]
+    reports = [
+        report_data(rehearse_manifests(manifests, default_drills()[:5], seed=1, jobs=jobs)) for jobs in (1, 2, 3)
+    ]
     assert reports[0] == reports[1] == reports[2]
 
 

@@ -242,8 +242,7 @@ def _role_requests(evidence: Evidence) -> tuple[ListRequest, ...]:
     return _ROLES if any('User "system:serviceaccount:' in line.replace("\\", "") for line in lines) else ()
 
 
-# The requests are few, so their order decides what a diagnosis can find. `python -m bench live_reading` compares the answers with
-# those from whole dumps.
+# `python -m bench live_reading` compares the answers with those from whole dumps.
 
 Request = ListRequest | LogKey
 

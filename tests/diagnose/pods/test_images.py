@@ -23,13 +23,9 @@ def test_kind_of_error(kind: str, message: str) -> None:
     assert (kind_of_error(message, IMAGE) or "none") == kind
 
 
-# The command that checks an unreachable registry works while that registry is down.
-
-
-@pytest.mark.parametrize(
-    ("image", "host"), [("redis:8", "registry-1.docker.io"), ("quay.io/a/b:1", "quay.io"), ("local:5000/a", "local")]
-)
-def test_its_own_image_comes_from_another_registry(image: str, host: str) -> None:
+def test_the_advice_for_an_unreachable_registry_needs_no_image() -> None:
+    """On a real cluster kubectl debug waited without end for its own image, and the rollback after it never ran."""
+    image = "quay.io/a/b:1"
     cluster = ScenarioCluster(3)
     cluster.inject("registry-down", registry=registry(image))
     name = cluster.deployment(container={"image": image}, wait=False)
@@ -37,5 +33,4 @@ def test_its_own_image_comes_from_another_registry(image: str, host: str) -> Non
     diagnosis = diagnose(cluster.evidence(), cluster.get("deployments.apps", name))
     assert diagnosis.first is not None and diagnosis.first.cause == "registry-unreachable"
     (command,) = shell_lines(diagnosis.first.advice.steps)
-    assert command.endswith(f" -- nslookup {host}")
-    assert registry(command.partition("--image=")[2].split()[0]) != registry(image)
+    assert command.startswith("kubectl describe pod ")

@@ -292,7 +292,11 @@ def _never_ends(case: Case, container: Obj) -> bool:
     """Whether a container was injected, serves, or follows something for ever."""
     is_injected = container["name"] not in {c["name"] for c in containers_in(case.pod_spec)}
     serves = any(map(container.get, ("ports", "readinessProbe", "livenessProbe"))) or has_data(container)
-    return is_injected or serves or bool(_ENDLESS.search(f"{container.get('image')} {words(container)}"))
+    return (
+        is_injected
+        or serves
+        or bool(_ENDLESS.search(f"{container['name']} {container.get('image')} {words(container)}"))
+    )
 
 
 @cause("A Job is suspended", "creation", needs=("jobs",))

@@ -17,6 +17,7 @@ from quorate.diagnose.cluster.custom_resources import references, spec_errors
 from quorate.diagnose.graph import concerned_objects
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.kind_names import custom_resource
+from quorate.diagnose.logs.messages import operator_error
 from quorate.diagnose.logs.problems import logged_problems
 from quorate.diagnose.network.calls import pods_behind
 from quorate.diagnose.unfinished_change import unfinished_change
@@ -54,7 +55,7 @@ def custom_resource_failing(case: Case) -> Hypothesis | None:
 
 
 def _reported(case: Case) -> Hypothesis | None:
-    """Return what its status says, with the best explanation: a known phrase, or an object that it needs."""
+    """Return what its status says, with the best explanation: a known phrase, an object that it needs, or the log of its operator."""
     created = created_at(case.obj)
     is_young = created is not None and case.now - created < LATELY
     found = [
@@ -92,6 +93,10 @@ def _reported(case: Case) -> Hypothesis | None:
             tuple(c.filled({"namespace": case.namespace}) for c in meaning.commands) or steps,
             meaning.risk,
         )
+    elif troubled is None and (error := operator_error(case.evidence, case.obj)):
+        assessment.notes(error.text, error.where)
+        sentence += f"; its operator logs: {error.text}"
+        advice = Fix("Correct what its operator names: it then tries again by itself", (error.command,))
     # Without a time nobody can tell whether work has only begun. Who pastes it has waited.
     is_new = first.kind == "busy" and first.since is None and not is_from_text(case.obj)
     return assessment.finding(

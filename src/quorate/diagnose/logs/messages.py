@@ -5,11 +5,12 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from quorate.diagnose.workload import KINDS, pods_of
+from quorate.kube import Obj
 from quorate.kube.objects import containers_in, name_of
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import Command
-from quorate.model.evidence import Evidence
-from quorate.model.fix import ObjectRef
+from quorate.model.command import Command, logs
+from quorate.model.evidence import Evidence, remembered
+from quorate.model.fix import Fix, ObjectRef
 from quorate.model.logs.lines import LogLine, parse_lines
 from quorate.model.logs.messages import HARMLESS, message_in, phrases_for
 from quorate.software.log_phrases import ADVICE
@@ -62,9 +63,6 @@ def meaning_of(evidence: Evidence, message: str) -> Meaning | None:
     text, risk = found.text.removeprefix("Output: "), phrase.with_names(phrase.risk, names)
     return Meaning(found.meaning, text, advice, bool(phrase.meaning), commands, risk, found.kind)
 
-
-# Which line of a log that no phrase explains says why a program has ended: the root of a chain of exceptions, not what follows
-# from it.
 
 POINTER = lazy_regex(
     r"^\W*(?:https?://\S+|sudo \S.*|\^+)\W*$|\bfull (?:trace|log)\b|\bcomplete log of this run\b|for more (?:information|details)\b[^.]{0,60}$"
@@ -159,10 +157,16 @@ RECENT = 12
 
 @dataclass(frozen=True, slots=True)
 class ComponentError:
-    """An error in the logs of a component, such as a storage driver. `where` names the pod and container."""
+    """The last error in the logs of a component. `where` names the pod and container."""
 
+    component: ObjectRef
     text: str
     where: str
+
+    def advice(self, then: str) -> Fix:
+        """Advise to correct it. `then` is what the component goes on to do."""
+        command = logs(self.component.argument, self.component.namespace, all_containers=True)
+        return Fix(f"Correct what {self.component.label} reports: it then {then}", (command,))
 
 
 def last_error(evidence: Evidence, component: ObjectRef, about: Iterable[str] = ()) -> ComponentError | None:
@@ -174,5 +178,53 @@ def last_error(evidence: Evidence, component: ObjectRef, about: Iterable[str] = 
             lines = [w for w in parse_lines(evidence.timed_log(pod, container["name"])) if not w.is_frame][-RECENT:]
             errors = [w.text for w in lines if w.level in ("error", "fatal")]
             where = f"log of Pod/{name_of(pod)}, container {container['name']}"
-            found += [(any(n in text for n in names), ComponentError(text, where)) for text in errors]
+            found += [(any(n in text for n in names), ComponentError(component, text, where)) for text in errors]
     return max(reversed(found), key=lambda f: f[0])[1] if found else None
+
+
+# What the log of an operator says about a custom resource: its status often says only that it has failed.
+
+OPERATOR = lazy_regex(r"operator|controller|manager")
+RETRIED = lazy_regex(r"the object has been modified|context canceled|already exists")
+"""Errors of each operator, which the next try overcomes."""
+RECENT_OF_OPERATOR = 5
+"""An error counts if it is among so many last lines about the resource."""
+
+
+@dataclass(frozen=True, slots=True)
+class OperatorError:
+    """`text` is the message, and `line` that with all its fields."""
+
+    pod: Obj
+    container: str
+    text: str
+    line: str
+
+    @property
+    def where(self) -> str:
+        return f"log of Pod/{name_of(self.pod)} ({self.container})"
+
+    @property
+    def command(self) -> Command:
+        meta = self.pod["metadata"]
+        return logs(meta["name"], meta.get("namespace", ""), self.container, tail=100)
+
+
+def operator_error(evidence: Evidence, obj: Obj) -> OperatorError | None:
+    """Return the last error that an operator has logged with the name and namespace of the object; None if there is none."""
+    meta = obj["metadata"]
+    names = [re.compile(rf"(?<![\w.-]){re.escape(n)}(?![\w-])") for n in (meta["name"], meta.get("namespace")) if n]
+    for pod in _operators(evidence):
+        for container in containers_in(pod["spec"]):
+            # The name is mostly in a field beside the message, which parsing leaves out.
+            about = [line for line in evidence.log(pod, container["name"]) if all(n.search(line) for n in names)]
+            for line in reversed(about[-RECENT_OF_OPERATOR:]):
+                for parsed in parse_lines([line])[:1]:
+                    if parsed.level in ("error", "fatal") and not RETRIED.search(parsed.text):
+                        return OperatorError(pod, container["name"], parsed.text[:400], line)
+    return None
+
+
+@remembered
+def _operators(evidence: Evidence) -> list[Obj]:
+    return [p for p in evidence.list("pods") if OPERATOR.search(name_of(p))]

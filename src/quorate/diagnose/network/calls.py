@@ -382,8 +382,6 @@ def may_listen(evidence: Evidence, service: Obj, port: int) -> bool:
     return any(map(number.search, (*texts, *(line for pod, c in containers for line in evidence.log(pod, c["name"])))))
 
 
-# Servers that pods reach through the network of a node, such as etcd and the API server of a control plane.
-
 API_PORT = 6443
 ITS_CLIENTS = ("kube-controller-manager", "kube-scheduler", "cloud-controller-manager")
 """They take its address from a kubeconfig on the node, which is in no object."""

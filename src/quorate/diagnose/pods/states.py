@@ -20,8 +20,6 @@ from quorate.model.pod_state import FEW_RESTARTS, PodState, state_of
 from quorate.software.configuration import image_name
 from quorate.software.servers import images_where, is_named_after
 
-# The Job for which pods wait before they start: a migration or setup of their application.
-
 _WAITS = lazy_regex(r"(?i)wait|depend|migrat|schema|until|not (?:yet )?ready|pending|initiali[sz]")
 _PREPARES = lazy_regex(r"migrat|schema|set-?up|init|up(?:grad|date)|seed|bootstrap|provision|install|create|config")
 RELEASE = ("app.kubernetes.io/instance", "release", "app.kubernetes.io/part-of")
@@ -150,8 +148,6 @@ def has_recovered(evidence: Evidence, pod: PodState) -> bool:
     """Whether a container is ready after crashes for want of a server, which is back."""
     return pod.running_since is not None and is_ready(pod.pod) and bool(fixed_since(evidence, pod))
 
-
-# The standby of a pair is not ready until it leads.
 
 _ROLE = lazy_regex(
     r"(?i)\b(?:(?P<standby>stand-?by|passive|non-?leader|follower|not (?:the )?(?:current )?(?:leader|active)|another \w+ is (?:the )?(?:leader|active))"
