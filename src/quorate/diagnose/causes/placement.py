@@ -211,7 +211,7 @@ def anti_affinity(case: Case, blocked: UnschedulablePods) -> Explanation:
         fix = Fix(summary, (Patch(case.ref, no_surge, "strategic"),), "during a rollout one pod fewer serves")
         return Explanation(f"anti-affinity: a rollout creates 1 more pod than the {count} {key} domains can hold", fix)
     if pinned_volume(case, pod) and (peers := [p for p in case.pods if p.node in map(name_of, blocked.nodes)]):
-        summary = f"Let {peers[0].name} stay. If {pod.name} has never run, its PVC is empty: have it made anew on another node, by a StorageClass with WaitForFirstConsumer"
+        summary = f"Let {peers[0].name} stay. If {pod.name} has never run, its PVC is empty: have it created again on another node, by a StorageClass with WaitForFirstConsumer"
         why = f"anti-affinity: its volume is on {peers[0].node}, and {peers[0].name} is there already"
         return Explanation(why, Fix(summary, (describe("pv"),), "if it has run, that PVC has its data: keep it"))
     why, fewer = "every node runs a pod that it must avoid", []
