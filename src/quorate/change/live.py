@@ -12,7 +12,7 @@ from quorate.change.guards import notes_on_nodes
 from quorate.change.machine import Ask, Begin, Check, Do, Done, Machine, Stop, SwitchOver, Wait, WhichNodes
 from quorate.change.record import kind_of
 from quorate.change.report import ChangePrinter
-from quorate.change.run import MANAGER, Judge
+from quorate.change.run import MANAGER, Judge, after_reading
 from quorate.change.trial import COPIED, CopyWriter, Rehearsal, begin_and_run, causes_of, copy_of, rehearse_change
 from quorate.change.view import CONFIG_MAPS, SetView, read_view
 from quorate.errors import UsageError
@@ -81,7 +81,7 @@ class LiveChange:
 
     def next_step(self, queries: bool | None = None) -> Do | Wait | Check | SwitchOver | WhichNodes | Stop | Done:
         """Return what the change in progress would do now. With `queries` False no member is queried for that."""
-        decision = self.machine.decide(self.view)
+        decision = after_reading(self.machine.decide(self.view), self.writer)
         if isinstance(decision, Ask):
             queries = decision.queries and queries is not False
             return decision.then(self.groups.read(self.view, queries=queries, template=decision.template))

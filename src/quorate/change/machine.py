@@ -1,6 +1,6 @@
 """What a state machine decides (write, wait, stop, or be done), and the functions of a change as the commands use them."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -31,6 +31,7 @@ class Wait:
     at_least   how long it is known to take
     awaited    the write by another client that ends it; a simulation sends it itself
     detail     how it stands now. Unlike `until` it may change without starting the time again
+    is_brief   it takes seconds, during which a member is down, so it is checked more often and not reported at first
     """
 
     until: str
@@ -39,6 +40,7 @@ class Wait:
     at_least: Duration = 0
     awaited: "Do | None" = None
     detail: str = ""
+    is_brief: bool = False
 
     @property
     def text(self) -> str:
@@ -78,6 +80,8 @@ class Do:
     end     the result of the change, if this is its last write
     tried   a creation that has to follow this write; the server is asked first whether it accepts that
     urgent  it reacts to an outside change and restarts nothing, so it is sent even if it was not planned
+    is_minor    it is a part of a step that the plan names, and is not shown
+    is_retried  it is sent again for a while also if the server forbids it
     """
 
     summary: str
@@ -87,6 +91,8 @@ class Do:
     end: Done | Stop | None = None
     tried: Create | None = None
     urgent: bool = False
+    is_minor: bool = False
+    is_retried: bool = False
 
     @classmethod
     def patch(cls, summary: str, obj: Obj, body: Obj, **more: Any) -> "Do":
@@ -132,7 +138,15 @@ class WhichNodes:
     then: Callable[[Sequence[dict[str, Any]]], Do | Wait]
 
 
-Decision = Do | Wait | Check | SwitchOver | Ask | WhichNodes | Stop | Done
+@dataclass(frozen=True, slots=True)
+class Read:
+    """Ask for further objects; `then` takes those that exist."""
+
+    refs: Sequence[ObjectRef]
+    then: Callable[[Mapping[ObjectRef, Obj]], "Decision"]
+
+
+Decision = Read | Do | Wait | Check | SwitchOver | Ask | WhichNodes | Stop | Done
 
 
 def until_all(names: Sequence[str], state: str) -> str:
@@ -154,14 +168,14 @@ class Machine:
     decide     the next step
     abort      the write after which `decide` rolls back
     describe   what the running change is about, in words
-    hold       the write, if any, that makes the StatefulSet safe to leave unattended
+    hold       the next step, if any, that makes the StatefulSet safe to leave unattended
     """
 
     kind: str
     decide: Callable[[SetView], Decision]
     abort: Begin
     describe: Callable[[SetView], str]
-    hold: Callable[[SetView], Do | None] | None = None
+    hold: Callable[[SetView], Decision | None] | None = None
 
     def next_commands(self, ref: ObjectRef) -> dict[str, Command]:
         """Return the commands that resume and abort the change."""

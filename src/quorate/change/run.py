@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any, Literal
 
 from quorate.change.group_view import GroupReader, GroupView
-from quorate.change.machine import Ask, Check, Decision, Do, Done, Stop, SwitchOver, Wait, WhichNodes
+from quorate.change.machine import Ask, Check, Decision, Do, Done, Read, Stop, SwitchOver, Wait, WhichNodes
 from quorate.change.record import reason_to_leave
 from quorate.change.switchover import LiveGroup, switch_over
 from quorate.change.view import SetView, read_view
@@ -29,7 +29,9 @@ Judge = Callable[[str], str]
 MANAGER = "quorate-change"
 """The field manager of every write."""
 POLL_INTERVAL: Duration = 2 * SECOND
-POLL_INTERVAL_WHILE_MISSING: Duration = SECOND // 5
+SHORT_POLL_INTERVAL: Duration = SECOND // 5
+"""While the StatefulSet does not exist, and for the first BRIEF of a brief wait."""
+BRIEF: Duration = 5 * SECOND
 ANSWER_TTL: Duration = 5 * SECOND
 """How long what the group has answered is valid: for the few writes that replace one pod."""
 DETAIL_INTERVAL: Duration = 15 * SECOND
@@ -158,6 +160,8 @@ class _Run:
     shown: tuple[str, Instant] = ("", 0)
     """The last wait that was reported, and when."""
     failing_since: Instant | None = None
+    retries: bool = False
+    """Whether the write that has failed is sent again whatever the reason."""
     interrupt: KeyboardInterrupt | None = None
 
     @property
@@ -193,7 +197,7 @@ class _Run:
                 return Stop(reason)
             self.view = self.records.remembered(self.view)
         self.answer.on_read(self.writer.now)
-        decision = self.decide(self.view)
+        decision = after_reading(self.decide(self.view), self.writer)
         if isinstance(decision, Ask):
             if not self.answer.is_valid(self.view, decision):
                 self.answer.renew(self.view, decision)
@@ -236,7 +240,9 @@ class _Run:
     def _write(self, do: Do) -> Done | Stop | None:
         if not self.is_missing and (difference := _unexpected(do, self.sent, self.planned)):
             return Stop(difference)
+        self.retries = do.is_retried
         send(do, self.writer)
+        self.retries = False
         self.sent[do.summary] += 1
         self._done(event_of(do, self.writer.now, self.view))
         return do.end
@@ -247,13 +253,16 @@ class _Run:
         waited = self.waited[wait.until]
         text = wait.with_hint if wait.detail and waited >= HINT_AFTER else wait.text
         has_news = text != self.shown[0] and self.writer.now - self.shown[1] >= DETAIL_INTERVAL
-        if self.waiting is None or self.waiting[0] != wait.until or has_news:
+        is_new = self.waiting is None or self.waiting[0] != wait.until
+        if (has_news and waited >= BRIEF) if wait.is_brief else (is_new or has_news):
             self.shown = text, self.writer.now
             self._report(Event(self.writer.now, "waiting", text, self.view))
         self.waiting = wait.until, self.writer.now
         if waited >= wait.within:
             return Stop(f"timed out after {human_duration(waited)} waiting {wait.with_hint}")
-        self.writer.wait(POLL_INTERVAL_WHILE_MISSING if self.is_missing else POLL_INTERVAL)
+        self.writer.wait(
+            SHORT_POLL_INTERVAL if self.is_missing or (wait.is_brief and waited < BRIEF) else POLL_INTERVAL
+        )
         return None
 
     def _gives_up(self, error: RequestError) -> bool:
@@ -266,7 +275,8 @@ class _Run:
             if self.is_missing or (error.code in TEMPORARY and error.code != CONFLICT):
                 until = f"accepts {self.name}" if self.is_missing else "responds"
                 self._report(Event(self.failing_since, "waiting", f"until the API server {until}: {error}", self.view))
-        patience = RETRY_TIMEOUT_WHILE_MISSING if self.is_missing else RETRY_TIMEOUT if error.code in TEMPORARY else 0
+        may_pass = error.code in TEMPORARY or self.retries
+        patience = RETRY_TIMEOUT_WHILE_MISSING if self.is_missing else RETRY_TIMEOUT if may_pass else 0
         return self.writer.now - self.failing_since >= patience
 
     def _report(self, event: Event) -> None:
@@ -282,9 +292,18 @@ def _unexpected(do: Do, counts: Counter[str], planned: Collection[str] | None) -
         ref = do.action.ref
         who = get(ref.argument, n=ref.namespace, o="yaml", show_managed_fields=True)
         return f"another client keeps reverting this step: {do.summary}. To see which: {who}"
-    if planned is not None and not do.urgent and do.action.ref.kind != "ConfigMap" and do.summary not in planned:
+    if planned is not None and not do.urgent and not _is_silent(do) and do.summary not in planned:
         return f"the cluster differs from the simulation. The next step was not in the plan: {do.summary}"
     return ""
+
+
+def after_reading(
+    decision: Decision, writer: ClusterWriter
+) -> Do | Wait | Check | SwitchOver | Ask | WhichNodes | Stop | Done:
+    """Return the decision; in place of a Read, what follows from its objects. Raises RequestError."""
+    while isinstance(decision, Read):
+        decision = decision.then({ref: obj for ref in decision.refs if (obj := writer.read(ref)) is not None})
+    return decision
 
 
 def _answered(
@@ -300,7 +319,11 @@ def _answered(
 
 
 def event_of(do: Do, now: Instant, view: Any) -> Event:
-    return Event(now, "noted" if do.action.ref.kind == "ConfigMap" else "done", do.summary, view)
+    return Event(now, "noted" if _is_silent(do) else "done", do.summary, view)
+
+
+def _is_silent(do: Do) -> bool:
+    return do.is_minor or do.action.ref.kind == "ConfigMap"
 
 
 def send(do: Do, writer: ClusterWriter) -> None:

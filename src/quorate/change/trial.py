@@ -7,7 +7,19 @@ from functools import partial
 
 from quorate.change.group_view import GroupReader, GroupView
 from quorate.change.machine import Ask, Begin, Check, Decision, Do, Done, Machine, Stop, SwitchOver, Wait
-from quorate.change.run import CONFLICT, MANAGER, MAX_REPEATS, POLL_INTERVAL, Event, Judge, Show, event_of, run, send
+from quorate.change.run import (
+    CONFLICT,
+    MANAGER,
+    MAX_REPEATS,
+    POLL_INTERVAL,
+    Event,
+    Judge,
+    Show,
+    after_reading,
+    event_of,
+    run,
+    send,
+)
 from quorate.change.view import SetView, read_view
 from quorate.diagnose.api import DiagnosisRequest, Target, TargetError, diagnose_cluster, diagnose_world
 from quorate.inputs.simulation import simulated_members
@@ -177,7 +189,7 @@ class _Simulated:
     """What was awaited of the members, and since when."""
 
     def decide(self, view: SetView) -> Decision:
-        decision = self.machine.decide(view)
+        decision = after_reading(self.machine.decide(view), CopyWriter(self.world))
         if isinstance(decision, Ask):
             return replace(decision, then=partial(self._answer, decision))
         if isinstance(decision, Wait) and decision.awaited is not None:

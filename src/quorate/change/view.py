@@ -40,6 +40,7 @@ class SetView:
     now      the time of the API server
     budgets  the PodDisruptionBudgets of the namespace
     former   the record as this process last saw it, if it has been deleted since
+    other_pods   the rest of the namespace
     """
 
     namespace: str
@@ -51,6 +52,7 @@ class SetView:
     now: Instant = 0
     budgets: tuple[Obj, ...] = ()
     former: Obj | None = None
+    other_pods: tuple[Obj, ...] = ()
 
     @property
     def ref(self) -> ObjectRef:
@@ -135,14 +137,16 @@ def read_view(writer: ClusterWriter, namespace: str, name: str) -> SetView:
     # The record first: a change that another process ends meanwhile leaves a StatefulSet that is complete.
     record = writer.read(record_ref(namespace, name))
     obj = writer.read(statefulset_ref(namespace, name))
-    pods = {}
+    pods, others = {}, []
     for pod in writer.list(PODS, namespace):
         set_name, ordinal = parse_pod_name(name_of(pod))
         if set_name == name and ordinal >= 0 and _may_belong(pod, obj, name):
             pods[ordinal] = pod
+        else:
+            others.append(pod)
     claims = {name_of(c): c for c in writer.list(CLAIMS, namespace)}
     budgets = tuple(writer.list_if_allowed(BUDGETS, namespace))
-    return SetView(namespace, name, obj, pods, claims, record, writer.server_time, budgets)
+    return SetView(namespace, name, obj, pods, claims, record, writer.server_time, budgets, other_pods=tuple(others))
 
 
 def revision_of(pod: Obj) -> str:
