@@ -50,11 +50,17 @@ class FirstAnswers:
 
 
 def ask_first(
-    groups: GroupReader, view: SetView, options: MemberOptions, recorded: Recorded | None = None
+    groups: GroupReader,
+    view: SetView,
+    options: MemberOptions,
+    recorded: Recorded | None = None,
+    pods: Collection[str] | None = None,
 ) -> FirstAnswers:
     """Query the members, and fall back on labels and locks if none answers. Raises RequestError, UsageError.
 
     There is no fallback if the user demands answers, or the members have answered earlier in this change.
+
+    pods   the names of those that will be restarted; by default all of the StatefulSet
     """
     if wrong := [id for id in options.ignore_problem if id not in IGNORABLE]:
         raise UsageError(f"--ignore-problem {wrong[0]}: expected one of {', '.join(IGNORABLE)}")
@@ -74,7 +80,8 @@ def ask_first(
         # A member that is too slow can be queried: that is a problem of the group, and no reason to do without its answers.
         if demanded or any(m.state or m.answer.outcome in ("timeout", "cut") for m in status.members):
             notes = [*_notes_on_members(status)]
-            if leader := next((m for m in status.leaders if m.name in view.members.values() and candidates(m)), None):
+            own = view.members.values() if pods is None else pods
+            if leader := next((m for m in status.leaders if m.name in own and candidates(m)), None):
                 note, fields["switchover"] = _note_on_switchover(leader, is_wanted=switchover)
                 notes.append(note)
             return FirstAnswers(group, tuple(notes), fields | {"queries": True})

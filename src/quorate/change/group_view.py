@@ -44,11 +44,13 @@ class GroupReader:
 
     members   None if they cannot be queried from here
     leaders   used in place of labels and locks: nothing moves those in a simulation
+    application   that of the view, if it has just been read. Its members need not be those of a StatefulSet
     """
 
     writer: ClusterWriter
     members: Members | None = None
     leaders: Leaders | None = None
+    application: Application | None = None
 
     def read(self, view: SetView, *, queries: bool, template: Obj | None = None) -> GroupView:
         """Raises RequestError.
@@ -60,8 +62,8 @@ class GroupReader:
             return GroupView(
                 self.leaders or leaders_of(view.members, view.pods.values(), lock_holders(listed, view.now))
             )
-        lists = {resource: listed(resource) for resource in READ}
-        application = _application(view, lists, template)
+        lists = {resource: listed(resource) for resource in (("services",) if self.application else READ)}
+        application = self.application or _application(view, lists, template)
         status = GroupStatus(application, self.members.ask([application]) if self.members else {})
         names = {member.name for member in status.leaders if status.is_replicated}
         # No software runs in a simulation that would move labels and Endpoints to a new leader.

@@ -11,7 +11,7 @@ from quorate.kube.clock import MINUTE, Duration
 from quorate.kube.objects import uid_of
 from quorate.model.application import Application
 from quorate.model.command import Command, quorate
-from quorate.model.fix import Create, Delete, ObjectRef, Patch
+from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
 
 # What a state machine decides: write something, wait, stop, or be done.
 
@@ -80,17 +80,19 @@ class Do:
     end     the result of the change, if this is its last write
     tried   a creation that has to follow this write; the server is asked first whether it accepts that
     urgent  it reacts to an outside change and restarts nothing, so it is sent even if it was not planned
+    on_refusal  takes the code and the message if the server refuses it; the change then decides what follows
     is_minor    it is a part of a step that the plan names, and is not shown
     is_retried  it is sent again for a while also if the server forbids it
     """
 
     summary: str
-    action: Patch | Delete | Create
+    action: Patch | Delete | Evict | Create
     uid: str = ""
     version: str = ""
     end: Done | Stop | None = None
     tried: Create | None = None
     urgent: bool = False
+    on_refusal: Callable[[int, str], None] | None = None
     is_minor: bool = False
     is_retried: bool = False
 
@@ -115,11 +117,12 @@ class Check:
 
 @dataclass(frozen=True, slots=True)
 class SwitchOver:
-    """Move the leadership of an application between two pods."""
+    """Move the leadership of an application between two pods. `where` follows their names in messages: " in prod"."""
 
     application: Application
     leader: str
     target: str
+    where: str = ""
 
 
 @dataclass(frozen=True, slots=True)

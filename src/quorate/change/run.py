@@ -214,10 +214,10 @@ class _Run:
     def _switch_over(self, step: SwitchOver) -> Stop | None:
         leader, members = step.leader, self.answer.groups.members
         way_on = f"{leader} was not restarted. To restart it without a switchover, add --no-switchover"
-        if self.sent[leader] >= MAX_REPEATS:
+        if self.sent[leader + step.where] >= MAX_REPEATS:
             return Stop(f"the leadership keeps returning to {leader}, e.g. because of its priority\n{way_on}")
         assert members is not None
-        until = f"until {step.target} has taken over from {leader}"
+        until = f"until {step.target} has taken over from {leader}{step.where}"
         if self.waiting is None or self.waiting[0] != until:
             self._report(Event(self.writer.now, "waiting", until, self.view))
         if self.interrupt:
@@ -228,8 +228,9 @@ class _Run:
             return self._wait(Wait(until, hint=way_on, detail=result.failure))
         if result.failure:
             return Stop(f"the switchover from {leader} to {step.target} has failed: {result.failure}\n{way_on}")
-        self.sent[leader] += 1
-        self._done(Event(self.writer.now, "done", f"switch over from {leader} to {result.leader}", self.view))
+        self.sent[leader + step.where] += 1
+        summary = f"switch over from {leader} to {result.leader}{step.where}"
+        self._done(Event(self.writer.now, "done", summary, self.view))
         return None
 
     def _done(self, event: Event) -> None:
@@ -241,7 +242,13 @@ class _Run:
         if not self.is_missing and (difference := _unexpected(do, self.sent, self.planned)):
             return Stop(difference)
         self.retries = do.is_retried
-        send(do, self.writer)
+        try:
+            send(do, self.writer)
+        except RequestError as error:
+            if do.on_refusal is None or not error.code:
+                raise
+            do.on_refusal(error.code, str(error))
+            return None
         self.retries = False
         self.sent[do.summary] += 1
         self._done(event_of(do, self.writer.now, self.view))

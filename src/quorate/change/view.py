@@ -56,7 +56,7 @@ class SetView:
 
     @property
     def ref(self) -> ObjectRef:
-        return statefulset_ref(self.namespace, self.name)
+        return statefulset_ref(self.namespace, self.name) if self.obj is None else ObjectRef.of(self.obj)
 
     def claim(self, template: str, ordinal: int) -> Obj | None:
         return self.claims.get(claim_name(template, self.name, ordinal))

@@ -1,7 +1,7 @@
 """The one way to change a cluster, live or simulated: the actions of a fix or a change as requests, with their preconditions."""
 
 import time
-from collections.abc import Container
+from collections.abc import Container, Sequence
 from typing import Any, Protocol
 from urllib.parse import quote
 
@@ -99,8 +99,12 @@ class ClusterWriter:
             return error.code
 
     def list(self, resource: str, namespace: str) -> list[Obj]:
+        return [*self.select(resource, namespace)]
+
+    def select(self, resource: str, namespace: str = "", **query: str) -> Sequence[Obj]:
+        """Return the objects that match a `labelSelector` or a `fieldSelector`."""
         kind = _kind(resource)
-        found = _decode(*self.transport.request("GET", path_of(kind, namespace), {}, "", b""), resource)
+        found = _decode(*self.transport.request("GET", path_of(kind, namespace), query, "", b""), resource)
         # Items of a list have neither kind nor apiVersion.
         return [{"kind": kind.kind, "apiVersion": kind.api_version, **item} for item in found.get("items") or ()]
 
