@@ -1,29 +1,35 @@
 """Claims that nobody uses: whose they were, what keeps them, and that deleting one loses nothing, wherever it is interrupted."""
 
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 import pytest
-from tests.change.cluster import NAMESPACE, KilledError, MortalWriter, identities, statefulset
+from tests.change.cluster import NAMESPACE, KilledError, MortalWriter, identities, statefulset, view
 
+from quorate.change import record
 from quorate.change.claims import (
     back_up,
     backup_name,
     choose_class,
+    decide_volume,
     delete,
     mark,
     read_inventory,
+    read_volume,
     reasons_to_keep,
     snapshot_class,
 )
 from quorate.change.machine import Done, RefusedError, Stop
-from quorate.change.run import send
+from quorate.change.run import run, send
+from quorate.kube.claims import PROVISIONED_BY
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.kube.times import time_text
 from quorate.kube.volume_snapshots import CONTENTS, SNAPSHOTS
-from quorate.model.claim_usage import CLAIMS, Claim, claims_of
+from quorate.model.claim_usage import CLAIMS, VOLUMES, Claim, claims_of
 from quorate.model.command import KubeconfigOptions
 from quorate.model.evidence import Evidence
+from quorate.model.fix import new_object
 from quorate.simulator.world import World, create_world, world_from_bytes
 from quorate.simulator.world_config import WorldConfig
 
@@ -304,3 +310,63 @@ def test_a_claim_stays_if_git_or_helm_brings_its_member_back_meanwhile(settled: 
 
     assert "uses PVC data-db-2" in remove(world, Healed(world, after)).reason
     assert identities(world, CLAIMS) == claims
+
+
+@pytest.fixture(scope="module")
+def released(settled: bytes) -> tuple[bytes, str]:
+    """db-1 has got another volume, and its first one is Released."""
+    world = world_from_bytes(settled)
+    client, name = world.client(), look(world)[1]["data-db-1"].obj["spec"]["volumeName"]
+    client.patch(VOLUMES, "", name, {"spec": {"persistentVolumeReclaimPolicy": "Retain"}})
+    client.delete(CLAIMS, NAMESPACE, "data-db-1")
+    client.delete("pods", NAMESPACE, "db-1")
+    world.run_for(3 * MINUTE)
+    return world.to_bytes(), name
+
+
+def delete_volume(world: World, name: str) -> tuple[Done | Stop, list[str]]:
+    steps: list[str] = []
+    decide = partial(decide_volume, world.client().get(VOLUMES, "", name))
+    result = run(decide, MortalWriter(world), "", name, lambda event: steps.append(event.text), read=read_volume)
+    return result, steps
+
+
+@pytest.mark.parametrize("is_static", [False, True])
+def test_only_a_provisioner_is_asked_to_delete_the_disk(released: tuple[bytes, str], is_static: bool) -> None:
+    world, name = world_from_bytes(released[0]), released[1]
+    others = identities(world, CLAIMS), len(world.reader.list(VOLUMES)) - 1
+    if is_static:
+        world.client().patch(VOLUMES, "", name, {"metadata": {"annotations": {PROVISIONED_BY: None}}})
+    result, steps = delete_volume(world, name)
+    assert isinstance(result, Done) and world.get(VOLUMES, "", name) is None
+    assert steps[0] == (f"delete pv/{name}" if is_static else f"set the reclaim policy of pv/{name} to Delete")
+    assert (identities(world, CLAIMS), len(world.reader.list(VOLUMES))) == others
+
+
+@pytest.mark.parametrize(
+    "reason", ["not Released", "same disk", "in progress", "is not ready", "does not run", "not Bound"]
+)
+def test_a_volume_that_may_be_needed_stays(released: tuple[bytes, str], reason: str) -> None:
+    world, name = world_from_bytes(released[0]), released[1]
+    client = world.client()
+    match reason:
+        case "not Released":
+            name = look(world)[1]["data-db-2"].obj["spec"]["volumeName"]
+        case "same disk":
+            spec = {**client.get(VOLUMES, "", name)["spec"], "claimRef": None}
+            client.create(VOLUMES, new_object("v1", "PersistentVolume", "imported", spec=spec))
+        case "in progress":
+            begun = record.create(view(world), "resize", {})
+            send(begun, MortalWriter(world))
+        case "is not ready":
+            client.delete("pods", NAMESPACE, "db-1")
+        case _:
+            client.patch("statefulsets.apps", NAMESPACE, "db", {"spec": {"replicas": 0}})
+            world.run_for(MINUTE)
+    if reason == "not Bound":
+        client.delete(CLAIMS, NAMESPACE, "data-db-1")
+        world.run_for(MINUTE)
+        spec = statefulset()["spec"]["volumeClaimTemplates"][0]["spec"] | {"storageClassName": "missing"}
+        client.create(CLAIMS, new_object("v1", "PersistentVolumeClaim", "data-db-1", NAMESPACE, spec=spec))
+    result, steps = delete_volume(world, name)
+    assert isinstance(result, Stop) and reason in result.reason and not steps

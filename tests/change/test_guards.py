@@ -3,8 +3,9 @@
 import pytest
 from tests.change.cluster import statefulset
 
-from quorate.change.guards import check_versions
+from quorate.change.guards import check_set, check_versions, operators_way
 from quorate.change.machine import RefusedError
+from quorate.change.view import SetView
 
 
 def running(image: str, mount: str = "data") -> dict:
@@ -43,3 +44,33 @@ def test_an_unsupported_step_is_refused_unless_the_user_insists(old: str, new: s
     with pytest.raises(RefusedError, match=f"(?s){reason}.*--ignore-problem unsupported-version"):
         check_versions(running(old), running(new), ())
     assert reason in check_versions(running(old), running(new), ["unsupported-version"])[0]
+
+
+def owned_by(api_version: str, kind: str) -> dict:
+    return {"ownerReferences": [{"apiVersion": api_version, "kind": kind, "name": "db", "controller": True}]}
+
+
+SPILO = {"application": "spilo", "cluster-name": "db"}
+
+
+@pytest.mark.parametrize(
+    ("meta", "labels", "way"),
+    [
+        (owned_by("rabbitmq.com/v1beta1", "RabbitmqCluster"), {}, "raise spec.persistence.storage"),
+        (owned_by("example.com/v1", "Database"), {}, r"kubectl edit database.example.com/db -n shop\)$"),
+        ({"labels": {"app.kubernetes.io/managed-by": "postgres-operator"}}, SPILO, "raise spec.volume.size"),
+    ],
+)
+def test_an_operator_has_its_own_way_to_change_volumes(meta: dict, labels: dict, way: str) -> None:
+    obj = statefulset(template={"metadata": {"labels": labels}})
+    view = SetView("shop", "db", obj, {}, {}, None)
+    assert check_set(view, needs_members=False, of_volumes=True) is obj
+    obj["metadata"] |= meta
+    with pytest.raises(RefusedError, match=way):
+        check_set(view, needs_members=False, of_volumes=True)
+
+
+def test_so_has_one_that_creates_pods_without_a_statefulset() -> None:
+    meta = {"name": "db-1", "labels": {"cnpg.io/cluster": "db"}, **owned_by("postgresql.cnpg.io/v1", "Cluster")}
+    advice = [operators_way([{"metadata": meta, "spec": {}}], name) for name in ("db", "db-1", "other")]
+    assert ["spec.storage.storageClass" in way for way in advice] == [True, True, False]

@@ -313,6 +313,13 @@ def test_no_command_recreates_a_set_that_would_start_empty_or_deletes_a_claim() 
         assert not any(finding.fix.steps for finding in found(*CASES[name][:2]))
 
 
+def test_another_class_and_a_smaller_size_point_to_a_move() -> None:
+    (finding,) = found(
+        [DB], [template(spec={"storageClassName": "fast", "resources": {"requests": {"storage": "1Mi"}}})]
+    )
+    assert finding.fix.risk.endswith("resize statefulset/db -n default --storage data=1Mi --storage-class data=fast")
+
+
 def test_orphaned_pods_are_labelled_for_a_new_selector_and_fail_without() -> None:
     given = changed([DB], [spec(DB, **RELABELLED)])
     (finding,) = audited(given, "update-refused").findings

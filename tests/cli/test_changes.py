@@ -245,6 +245,8 @@ def test_claims_are_listed_for_people_and_programs(cluster: Cluster, run: Run) -
         (["mark", "data-db-0"], 1, "pod/db-0 uses PVC data-db-0"),
         (["delete", "data-db-0", "--dry-run"], 1, "pod/db-0 uses PVC data-db-0"),
         (["backup", "pvc/data-db-0", "--dry-run"], 0, "would create volumesnapshot/data-db-0-"),
+        (["delete", "pv/none", "--dry-run"], 2, "pv/none not found"),
+        (["delete", "pv/none", "data-db-0", "--dry-run"], 2, "either PVCs or PersistentVolumes"),
         (["mark"], 2, "name the PVCs"),
         (["data-db-7"], 2, "no PVC data-db-7 in namespace shop"),
         (["mark", "--keep-for", "soon"], 2, "--keep-for: not a duration"),

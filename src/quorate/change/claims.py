@@ -1,4 +1,4 @@
-"""Mark, back up and delete unused PersistentVolumeClaims. Every precondition is checked again before each write."""
+"""Mark, back up and delete unused PVCs, and delete Released volumes. Every precondition is checked again before each write."""
 
 import re
 from collections.abc import Callable, Iterator, Sequence
@@ -10,16 +10,25 @@ from quorate.change.machine import Decision, Do, Done, RefusedError, Stop, Wait
 from quorate.change.report import ChangePrinter
 from quorate.change.restored_pod import new_object
 from quorate.change.run import MANAGER, Show, run, send
-from quorate.change.view import claim_ref
+from quorate.change.view import CONFIG_MAPS, claim_ref
 from quorate.errors import UsageError
 from quorate.inputs.given import Input
 from quorate.kube import Obj
-from quorate.kube.claims import STORAGE_PROVISIONER, annotation, reclaim_policy
+from quorate.kube import pod as pods
+from quorate.kube.claims import (
+    PROVISIONED_BY,
+    STORAGE_PROVISIONER,
+    affinity_expressions,
+    annotation,
+    capacity,
+    is_fully_bound,
+    reclaim_policy,
+)
 from quorate.kube.clock import HOUR, MINUTE, Duration, Instant
 from quorate.kube.indexer import key_of
-from quorate.kube.objects import labels_of, name_of, namespace_of, uid_of
+from quorate.kube.objects import field_at, labels_of, name_of, namespace_of, uid_of
 from quorate.kube.pod import is_terminating
-from quorate.kube.stateful_sets import CLAIMS, PODS
+from quorate.kube.stateful_sets import CLAIMS, PODS, RECORD_LABEL
 from quorate.kube.times import optional_time_text, time_text
 from quorate.kube.volume_snapshots import (
     CLASSES,
@@ -31,7 +40,7 @@ from quorate.kube.volume_snapshots import (
     is_ready,
     status_of,
 )
-from quorate.model.claim_usage import DELETE_AFTER, DELETED, EVENTS, VELERO, VOLUMES, WORKLOADS, Claim, claims_of
+from quorate.model.claim_usage import DELETE_AFTER, DELETED, EVENTS, KEPT, VELERO, VOLUMES, WORKLOADS, Claim, claims_of
 from quorate.model.command import NO_CLUSTER, KubeconfigOptions, describe, kubectl, quorate
 from quorate.model.events import instant
 from quorate.model.evidence import FORBIDDEN, Evidence, UnreadResource
@@ -40,6 +49,8 @@ from quorate.model.external_owners import helm_release, owner_of_object
 from quorate.model.fix import Create, Delete, ObjectRef
 from quorate.model.kubectl import commands_for
 from quorate.model.not_judged import with_shown_names
+from quorate.model.redaction import sanitize
+from quorate.model.target import TargetError
 from quorate.model.upgrades.renames import renames_among
 from quorate.report.output import progress
 from quorate.sources.cluster.reader import check_namespace
@@ -47,6 +58,7 @@ from quorate.sources.cluster.writer import ClusterWriter, live_writer
 
 SAVED_CLAIM = "quorate.dev/claim"
 """Label of a VolumeSnapshot whose content is retained: the uid of the PVC."""
+VOLUME = "PersistentVolume"
 FRESH = 10 * MINUTE
 
 ELSEWHERE = "by other means, then delete it with --no-backup"
@@ -264,9 +276,141 @@ def _decide_backup(claim: Claim, name: str, class_name: str, seen: _Backup) -> D
     return Done(f"the data of PVC {meta['name']} is in {what}")
 
 
+# Deleting a Released volume.
+
+
+@dataclass(frozen=True, slots=True)
+class VolumeView:
+    """A PersistentVolume, None once it is gone, and why it must not be deleted."""
+
+    volume: Obj | None
+    objections: tuple[str, ...] = ()
+    successor: Claim | None = None
+
+
+def read_volume(writer: ClusterWriter, _: str, name: str) -> VolumeView:
+    """Read a volume, and the namespace of its former PVC. Raises RequestError."""
+    volumes = writer.list(VOLUMES, "")
+    if (volume := next((v for v in volumes if name_of(v) == name), None)) is None:
+        return VolumeView(None)
+    ref, status = field_at(volume, "spec", "claimRef"), status_of(volume)
+    if status.get("phase") != "Released" or not ref.get("namespace"):
+        why = sanitize(status.get("message") or "") or describe("pv", name)
+        return VolumeView(volume, (f"pv/{name} is {status.get('phase')}, not Released ({why})",))
+    namespace, seen = ref["namespace"], read_inventory(writer, ref["namespace"])
+    successor = next((c for c in claims_of(seen) if name_of(c.obj) == ref["name"]), None)
+    disk = _disk(volume)
+    objections = [
+        *(
+            f"pv/{name_of(v)} has the same disk ({disk})"
+            for v in volumes
+            if v is not volume and disk and _disk(v) == disk
+        ),
+        *(
+            f"a {kind} is in progress, and may need it to go back: finish that first (ConfigMap {name_of(c)} in {namespace})"
+            for c in writer.list(CONFIG_MAPS, namespace)
+            if (kind := labels_of(c).get(RECORD_LABEL))
+        ),
+        *_doubts(successor, seen, namespace, ref["name"]),
+    ]
+    return VolumeView(volume, tuple(f"pv/{name} is not deleted: {text}" for text in objections), successor)
+
+
+def _doubts(successor: Claim | None, seen: Evidence, namespace: str, name: str) -> Iterator[str]:
+    """Yield why the PVC that now has the name has not shown that it has the data."""
+    users = [p for p in seen.list(PODS) if name in pods.claim_names(p) and not pods.is_finished(p)]
+    look = quorate("diagnose", n=namespace)
+    if successor is not None and not is_fully_bound(successor.obj):
+        yield f"PVC {name}, which replaces it, is not Bound ({look})"
+    elif unready := [name_of(p) for p in users if not pods.is_ready(p) or is_terminating(p)]:
+        yield f"{unready[0]}, which uses PVC {name} in its place, is not ready ({look})"
+    elif successor is not None and successor.member and not users and successor.idle in ("", "stopped"):
+        yield f"{successor.member}, which uses PVC {name} in its place, does not run ({look})"
+
+
+def _disk(volume: Obj) -> str:
+    """Return what identifies its storage outside Kubernetes; "" if that is not known."""
+    spec = volume["spec"]
+    source: Obj = next((spec[kind] for kind in ("csi", "local", "hostPath", "nfs") if kind in spec), {})
+    places = (value for e in affinity_expressions(volume) for value in e.get("values") or () if "path" in source)
+    words = (*places, *(source.get(key) for key in ("driver", "volumeHandle", "server", "path")))
+    return sanitize(" ".join(filter(None, words)))
+
+
+def decide_volume(agreed: Obj, seen: VolumeView) -> Decision:
+    """Return the next step to delete a volume. A provisioner deletes the disk only of one whose reclaim policy is Delete."""
+    volume, label = seen.volume, f"pv/{name_of(agreed)}"
+    if volume is None or uid_of(volume) != uid_of(agreed):
+        return Done(f"{label} is deleted")
+    has_provisioner = bool(annotation(volume, PROVISIONED_BY))
+    is_due = reclaim_policy(volume) == "Delete" if has_provisioner else is_terminating(volume)
+    if is_due and status_of(volume).get("phase") == "Released":
+        return Wait(f"until {label} is gone", hint=f"see its events ({describe('pv', name_of(volume))})")
+    if seen.objections:
+        return Stop("\n".join(seen.objections))
+    if not has_provisioner:
+        return Do.delete(f"delete {label}", volume, version=volume["metadata"]["resourceVersion"])
+    policy = {"spec": {"persistentVolumeReclaimPolicy": "Delete"}}
+    return Do.patch(f"set the reclaim policy of {label} to Delete", volume, policy)
+
+
+def _fate(volume: Obj, successor: Claim | None) -> Iterator[str]:
+    """Yield what the deletion of a volume means, the most important first."""
+    ref = volume["spec"]["claimRef"]
+    if annotation(volume, PROVISIONED_BY):
+        yield "its disk and data are permanently deleted, without a VolumeSnapshot"
+    else:
+        yield f"it has no provisioner, so its disk and data remain: delete them yourself ({_disk(volume) or 'see its spec first'})"
+    was = f"it belonged to PVC {ref['name']} in {ref['namespace']}"
+    if successor is None:
+        yield f"{was}, which no longer exists: it may have the only copy of the data"
+    elif reason := annotation(volume, KEPT):
+        yield f"{was}, and was kept: {sanitize(reason)}"
+    else:
+        yield f"{was}, which now has another volume: that one may have begun empty"
+
+
+def delete_volumes(given: Input, output: str, *, yes: bool, dry_run: bool) -> int:
+    """Show what is lost, ask unless `yes`, and delete the named volumes. Returns the exit code. Raises QuorateError."""
+    if any(target.kind != VOLUME for target in given.targets):
+        raise UsageError("name either PVCs or PersistentVolumes, not both")
+    writer = live_writer(given.cluster, MANAGER)
+    views = {target.name: read_volume(writer, "", target.name) for target in given.targets}
+    printer = ChangePrinter("delete", [ObjectRef(VOLUME, "", name) for name in views], given, output)
+    if objections := [text for view in views.values() for text in view.objections]:
+        return printer.end("refused", "\n".join(objections))
+    steps: list[Step] = []
+    notes: list[str] = []
+    for name, view in views.items():
+        if view.volume is None:
+            raise TargetError(f"pv/{name} not found ({quorate('claims', '-A')} lists the Released volumes)")
+        fate, past = _fate(view.volume, view.successor)
+        printer.say(f"Delete pv/{name} ({capacity(view.volume)}): {fate}", "strong")
+        printer.say(f"  {past}")
+        notes.append(f"pv/{name}: {fate}; {past}")
+        steps.append(partial(run, partial(decide_volume, view.volume), writer, "", name, read=read_volume))
+    printer.noted.update(notes)
+    if dry_run:
+        return printer.planned(notes)
+    if not (yes or printer.ask()):
+        return printer.end("declined", "Nothing was changed.")
+    return _take(steps, printer, notes)
+
+
 # Marking, backing up and deleting PVCs, one after the other, with the user's consent.
 
 Step = Callable[[Show], Done | Stop]
+
+
+def _take(steps: Sequence[Step], printer: ChangePrinter, notes: Sequence[str] = ()) -> int:
+    """Take the steps, until one cannot be completed. `notes` are shown if all are."""
+    summaries: list[str] = []
+    for step in steps:
+        result = step(printer.step)
+        if isinstance(result, Stop):
+            return printer.end("stopped", "\n".join((*summaries, result.reason)))
+        summaries.append(result.summary)
+    return printer.end("done", "\n".join(summaries), notes)
 
 
 class ClaimChange:
@@ -309,7 +453,7 @@ class ClaimChange:
             return self.printer.planned(
                 [f"would create volumesnapshot/{backup_name(c, self.seen)}" for c in self.claims]
             )
-        return self._run(steps)
+        return _take(steps, self.printer)
 
     def _backup_of(self, claim: Claim) -> Step:
         name, class_name = backup_name(claim, self.seen), snapshot_class(self.writer, claim)
@@ -351,17 +495,7 @@ class ClaimChange:
             return self.end("declined", "Nothing was changed.")
         commands = (str(command.for_cluster(kubeconfig)) for command in commands_for(restored, as_yaml=True))
         again = "\n".join(("to restore the data:", *commands))
-        return self._run(steps, [again] if restored else [])
-
-    def _run(self, steps: Sequence[Step], notes: Sequence[str] = ()) -> int:
-        """Take the steps, until one cannot be completed. `notes` are shown if all are."""
-        summaries: list[str] = []
-        for step in steps:
-            result = step(self.printer.step)
-            if isinstance(result, Stop):
-                return self.end("stopped", *summaries, result.reason)
-            summaries.append(result.summary)
-        return self.end("done", *summaries, notes=notes)
+        return _take(steps, self.printer, [again] if restored else [])
 
     def end(self, state: str, *results: str, notes: Sequence[str] = ()) -> int:
         return self.printer.end(state, "\n".join(results), notes)

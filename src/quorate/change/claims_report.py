@@ -6,15 +6,17 @@ from typing import Any
 from quorate.change.report import input_warnings
 from quorate.inputs.given import Input
 from quorate.kube import quantity
-from quorate.kube.claims import capacity, reclaim_policy, storage_class_name
+from quorate.kube.claims import annotation, capacity, reclaim_policy, storage_class_name
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.objects import name_of
 from quorate.kube.times import human_duration, optional_time_text, parse_time
 from quorate.kube.volume_snapshots import SNAPSHOTS, status_of
-from quorate.model.claim_usage import WORKLOADS, Claim, claims_of, released_volumes
+from quorate.model.claim_usage import KEPT, WORKLOADS, Claim, claims_of, released_volumes
+from quorate.model.command import quorate
 from quorate.model.evidence import Evidence
 from quorate.model.not_judged import with_shown_names
+from quorate.model.redaction import sanitize
 from quorate.model.upgrades.renames import renames_among
 from quorate.report.document import Block, Document, Gap, Paragraph, table
 from quorate.report.formats import Formats
@@ -22,7 +24,7 @@ from quorate.report.formats import Formats
 Row = dict[str, Any]
 GB = 2**30
 """As providers of storage count it."""
-LOST, KEPT = "data is lost", "volume is kept"
+LOST, RETAINED = "data is lost", "volume is kept"
 
 
 def claims_formats(seen: Evidence, claims: Sequence[Claim], given: Input, price: float, *, everything: bool) -> Formats:
@@ -68,6 +70,7 @@ def claim_row(claim: Claim, price: float, successor: str = "") -> Row:
         "reclaimPolicy": reclaim_policy(volume) or "",
         "lastBackup": optional_time_text(claim.backup),
         "deleteAfter": optional_time_text(claim.delete_after),
+        "keptBecause": "",
         "costPerMonth": _cost(claim.size if spec.get("volumeName") else "0", price),
     }
 
@@ -94,6 +97,7 @@ def _volume_row(volume: dict[str, Any], price: float) -> Row:
         "reclaimPolicy": spec.get("persistentVolumeReclaimPolicy") or "",
         "lastBackup": None,
         "deleteAfter": None,
+        "keptBecause": sanitize(annotation(volume, KEPT) or ""),
         "costPerMonth": _cost(capacity(volume), price),
     }
 
@@ -131,9 +135,9 @@ def _blocks(document: dict[str, Any], number: int, now: Instant, namespace: str)
         yield Paragraph(f"None of the {number} PVCs{where} is unused.")
     if released:
         yield Gap()
-        yield Paragraph("Released volumes, whose PVCs were deleted. They still cost money; quorate never deletes them:")
+        yield Paragraph("Released volumes, whose PVCs were deleted. They still cost money:")
         yield _table([_volume_cells(r, now) for r in released])
-        yield Paragraph(f"Total{_sum(released)}.")
+        yield Paragraph(f"Total{_sum(released)}. To delete one with its data: {quorate('claims', 'delete', 'pv/NAME')}")
     for note in document["notes"]:
         yield Paragraph(f"Note: {note}")
 
@@ -158,7 +162,7 @@ def _claim_cells(row: Row, now: Instant) -> Row:
         "UNUSED FOR": "in use" if row["usedBy"] else _age(row, now),
         "BELONGS TO": f"{belonged}{reason}",
         "LAST BACKUP": f"{_since(row['lastBackup'], now)} ago" if row["lastBackup"] else "none found",
-        "IF DELETED": {"Retain": KEPT, "": ""}.get(row["reclaimPolicy"], LOST),
+        "IF DELETED": {"Retain": RETAINED, "": ""}.get(row["reclaimPolicy"], LOST),
         "KEPT UNTIL": until[:10] + (" (expired)" if until and parse_time(until) < now else ""),
         "COST/MONTH": _money(row["costPerMonth"]),
     }
@@ -171,6 +175,7 @@ def _volume_cells(row: Row, now: Instant) -> Row:
         "CLASS": row["storageClass"],
         "RELEASED FOR": _age(row, now),
         "FORMER PVC": f"{row['namespace']}/{row['name']}",
+        "KEPT BECAUSE": row["keptBecause"],
         "COST/MONTH": _money(row["costPerMonth"]),
     }
 

@@ -9,31 +9,42 @@ from quorate.change.resize import CLASS, IMMUTABLE
 from quorate.change.view import SetView, open_rollout
 from quorate.kube import Obj, go_yaml
 from quorate.kube.claims import STORAGE_PROVISIONER, annotation, is_growing, requested_storage, storage_class_name
-from quorate.kube.objects import metadata_of, name_of, spec_of
+from quorate.kube.objects import controller_of, labels_of, metadata_of, name_of, spec_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.quantity import canonical, compare
 from quorate.kube.stateful_sets import ordinals, pod_name, template_names
 from quorate.model.application import Application
 from quorate.model.command import describe, kubectl, quorate
-from quorate.model.external_owners import helm_release, last_applied, owner_of_object, spec_writes
+from quorate.model.external_owners import (
+    has_operator_as_manager,
+    helm_release,
+    last_applied,
+    owner_of_object,
+    spec_writes,
+)
 from quorate.model.fix import ObjectRef
+from quorate.model.manifests import group_and_kind
 from quorate.model.upgrades.versions import version_steps
 from quorate.model.workload import Workload
+from quorate.software.operator_entry import Operator, operator_of_pods, operators
 from quorate.sources.cluster.writer import ClusterWriter
 
 EBS = ("ebs.csi.aws.com", "ebs.csi.eks.amazonaws.com", "kubernetes.io/aws-ebs")
 
 
-def check_set(view: SetView, *, needs_members: bool = True, repairs: bool = False, otherwise: str = "") -> Obj:
+def check_set(
+    view: SetView, *, needs_members: bool = True, repairs: bool = False, otherwise: str = "", of_volumes: bool = False
+) -> Obj:
     """Return the StatefulSet if any change may begin now. Raises RefusedError.
 
     needs_members   whether all pods must be ready and up to date; otherwise only PVCs change
     repairs         whether one pod may be down, as the change begins with that one
     otherwise       what the user can do while a pod is unavailable
+    of_volumes      whether volumes get another size or class, for which an operator has a way of its own
     """
     obj, label = view.obj, view.ref.argument
     assert obj is not None
-    reasons = list(_owner(obj, label))
+    reasons = list(_owner(obj, label, of_volumes))
     if is_terminating(obj):
         reasons.append(f"{label} is being deleted")
     if needs_members:
@@ -50,12 +61,34 @@ def check_set(view: SetView, *, needs_members: bool = True, repairs: bool = Fals
     return obj
 
 
-def _owner(obj: Obj, label: str) -> Iterator[str]:
-    owner = owner_of_object(obj)
+def _owner(obj: Obj, label: str, of_volumes: bool) -> Iterator[str]:
+    owner, operator = owner_of_object(obj), _operator_of(obj) if of_volumes else None
     if owner is not None and not owner.gitops:
         yield f"{owner.name} manages {label} and would revert the change: make it there ({owner.edit or 'see its documentation'})"
+    elif operator is not None:
+        yield f"{operator.name} manages {label}: make the change in its {operator.kind} resource"
+    if operator is not None and operator.behaviour.volumes:
+        yield operator.behaviour.volumes
     if obj["metadata"].get("finalizers"):
         yield f"{label} has finalizers ({', '.join(obj['metadata']['finalizers'])}), which would delay its replacement"
+
+
+def _operator_of(obj: Obj) -> Operator | None:
+    """Return the known operator that creates a StatefulSet or a pod: by its resource, or by the labels of the pods."""
+    owner = controller_of(obj)
+    if owner is None and not has_operator_as_manager(obj):
+        return None
+    by_kind = operators().get(group_and_kind(owner)) if owner is not None else None
+    return by_kind or operator_of_pods(labels_of(obj["spec"].get("template") or obj))
+
+
+def operators_way(pods: Iterable[Obj], name: str) -> str:
+    """Return how to change the volumes of the pod, or of the operator's resource, of this name; "" if that is not known."""
+    for pod in pods:
+        operator = _operator_of(pod)
+        if operator and operator.behaviour.volumes and name in (name_of(pod), labels_of(pod).get(operator.name_label)):
+            return f"{operator.name} manages {name}. {operator.behaviour.volumes}"
+    return ""
 
 
 def _members(view: SetView, obj: Obj) -> Iterator[str]:

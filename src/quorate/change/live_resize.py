@@ -43,7 +43,9 @@ def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
         raise UsageError("nothing to change: pass --storage SIZE, --field FIELD=VALUE or --add-claim")
     try:
         otherwise = "if a full disk keeps it down, add --claims-only" if options.storage else ""
-        obj = guards.check_set(view, needs_members=not claims_only, otherwise=otherwise)
+        obj = guards.check_set(
+            view, needs_members=not claims_only, otherwise=otherwise, of_volumes=bool(options.storage)
+        )
         sizes = guards.choose_sizes(view, obj, list(options.storage))
         fields = guards.choose_fields(view, obj, fields)
         guards.check_classes(change.writer, fields)

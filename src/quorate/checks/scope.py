@@ -8,12 +8,12 @@ from typing import Any, Literal, TypeVar, cast
 from quorate.checks.resources import DUMP_AGAIN, NOT_IN_DUMP, VOLUMES
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.kube.objects import controller_of, field_at, labels_of, namespace_of
+from quorate.kube.objects import controller_of, field_at, namespace_of
 from quorate.model.application import Application, applications_of
 from quorate.model.command import Command, kubectl, quorate
 from quorate.model.discovery import Namespace, namespace_in
 from quorate.model.evidence import Evidence, is_namespaced
-from quorate.model.external_owners import Owner, owner_of_object, spec_writes
+from quorate.model.external_owners import Owner, has_operator_as_manager, owner_of_object
 from quorate.model.finding import NOT_SIMULATED, Finding, Proof, Severity, undecided
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.operators.translation import Translation, is_made_by
@@ -94,7 +94,7 @@ class AuditedWorkload(Workload):
             return self.made_from if self.translation is None else self.translation.ref.argument
         if self.owner is not None and self.owner.ref is not None:
             return self.owner.ref.argument
-        return "its custom resource" if self.is_equivalent or _has_operator_as_manager(self.obj) else ""
+        return "its custom resource" if self.is_equivalent or has_operator_as_manager(self.obj) else ""
 
     @cached_property
     def operator_entry(self) -> Operator | None:
@@ -102,7 +102,7 @@ class AuditedWorkload(Workload):
         if self.translation is not None:
             return self.translation.operator
         is_operated = self.made_from or self.is_equivalent or self.on_delete or controller_of(self.obj)
-        return operator_of_pods(self.pod_labels) if is_operated or _has_operator_as_manager(self.obj) else None
+        return operator_of_pods(self.pod_labels) if is_operated or has_operator_as_manager(self.obj) else None
 
     @cached_property
     def translation(self) -> Translation | None:
@@ -131,13 +131,6 @@ class AuditedWorkload(Workload):
             references = [{**resource, "name": self.pod_labels[entry.name_label]}]
             obj = {**obj, "metadata": {**obj["metadata"], "ownerReferences": references}}
         return owner_of_object(obj, self.scope.evidence)
-
-
-def _has_operator_as_manager(obj: Obj) -> bool:
-    """Some operators set no ownerReferences, such as Zalando's for PostgreSQL."""
-    label = labels_of(obj).get("app.kubernetes.io/managed-by") or ""
-    managers = (w.manager for w in spec_writes(obj) if any(f.startswith("selector") for f in w.fields))
-    return any(str(name).endswith("-operator") and "helm" not in name for name in (label, *managers))
 
 
 def audited_workloads(scope: "Scope") -> list[AuditedWorkload]:

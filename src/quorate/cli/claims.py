@@ -16,9 +16,10 @@ Examples:
   quorate claims mark pvc/data-db-2 --keep-for 30d
   quorate claims backup pvc/data-db-2
   quorate claims delete pvc/data-db-2
+  quorate claims delete pv/pvc-3f9c2a1e
   quorate claims restore-test statefulset/db
 
-A PVC is deleted only by name, and only if nothing uses it. PersistentVolumes are never deleted directly.
+A PVC is deleted only by name, and only if nothing uses it. A PersistentVolume is deleted only if it is Released.
 
 {EXIT_CODES}
 """
@@ -84,9 +85,11 @@ def backup(given: Input, yes: bool, dry_run: bool, output: str) -> int:
 @flag("--no-backup", help="Take no VolumeSnapshot first.")
 @change_options()
 def delete(given: Input, no_backup: bool, yes: bool, dry_run: bool, output: str) -> int:
-    """Back up and delete unused PVCs, after showing what is lost."""
-    from quorate.change.claims import ClaimChange
+    """Back up and delete unused PVCs, or delete Released volumes, after showing what is lost."""
+    from quorate.change.claims import VOLUME, ClaimChange, delete_volumes
 
+    if any(target.kind == VOLUME for target in given.targets):
+        return delete_volumes(given, output, yes=yes, dry_run=dry_run)
     return ClaimChange("delete", given, output, dry_run=dry_run).delete(yes=yes, with_backup=not no_backup)
 
 

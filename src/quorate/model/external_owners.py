@@ -6,7 +6,7 @@ import orjson
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.kube.objects import WORKLOADS, annotations_of, controller_of
+from quorate.kube.objects import WORKLOADS, annotations_of, controller_of, labels_of
 from quorate.model.command import Command, kubectl
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
@@ -176,6 +176,13 @@ def owner_of_object(obj: Obj, evidence: Evidence | None = None) -> Owner | None:
         if mark in marks:
             return Owner(tool, "", f"{label} metadata ({mark})", True)
     return None
+
+
+def has_operator_as_manager(obj: Obj) -> bool:
+    """Some operators set no ownerReferences, such as Zalando's for PostgreSQL."""
+    label = labels_of(obj).get("app.kubernetes.io/managed-by") or ""
+    managers = (w.manager for w in spec_writes(obj) if any(f.startswith("selector") for f in w.fields))
+    return any(str(name).endswith("-operator") and "helm" not in name for name in (label, *managers))
 
 
 def helm_release(obj: Obj) -> tuple[str, str] | None:

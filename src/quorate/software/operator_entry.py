@@ -130,12 +130,14 @@ class Behaviour(Section):
     switchover       it moves the primary away from a cordoned node
     updates          the order in which it replaces pods, in words; "" if the StatefulSet does that
     waits_for        the probe that stands for its own test of a new pod, where real pods have no readiness probe
+    volumes          how its volumes get another size or class, in words, with the source
     not_applicable   id of a check or a drill -> why it would be a false alarm
     """
 
     switchover: bool = False
     updates: str = ""
     waits_for: Obj | None = None
+    volumes: str = ""
     not_applicable: dict[str, Text] = msgspec.field(default_factory=dict)
 
 

@@ -21,6 +21,28 @@ def test_a_template_that_is_larger_than_its_claims_has_enlarged_nothing() -> Non
     (finding,) = objects.findings()
     assert finding.proof.kind == "observed" and "data-db-0 would be expanded" in finding.fix.risk
     assert commands(finding) == ("quorate resize statefulset/db -n prod --storage data=50Gi",)
+    assert "shrunk on purpose: quorate resize statefulset/db -n prod --storage data=20Gi" in finding.fix.risk
+
+
+@pytest.mark.parametrize(
+    ("template", "claims", "severity", "to"),
+    [
+        ("slow", ["fast", "fast"], "warning", "fast"),
+        ("slow", ["fast", "slow"], "note", "slow"),
+        ("fast", ["fast", "fast"], "", ""),
+        ("slow", ["", ""], "", ""),
+        (None, ["fast", "fast"], "", ""),
+    ],
+)
+def test_a_template_with_another_class(template: str | None, claims: list[str], severity: str, to: str) -> None:
+    objects = Example("template-differs-from-claims", "clean")
+    objects[:] = [obj for obj in objects if obj["kind"] != "StorageClass"]
+    objects.the("StatefulSet")["spec"]["replicas"], objects.template["storageClassName"] = 2, template
+    pair = objects.the("PersistentVolumeClaim"), objects.copied("PersistentVolumeClaim", "data-db-1")
+    for claim, name in zip(pair, claims, strict=True):
+        claim["spec"]["storageClassName"] = name
+    expected = (severity, (f"quorate resize statefulset/db -n prod --storage-class data={to}",))
+    assert [(finding.severity, commands(finding)) for finding in objects.findings()] == [expected] * bool(severity)
 
 
 def test_sizes_may_differ_while_they_are_changed_and_an_operator_gets_no_command() -> None:

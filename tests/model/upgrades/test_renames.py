@@ -6,6 +6,7 @@ from quorate.change.claims import reasons_to_keep
 from quorate.checks.registry import check_named
 from quorate.checks.scope import scopes_of
 from quorate.kube import Obj
+from quorate.kube.claims import BIND_COMPLETED, BOUND_BY_CONTROLLER
 from quorate.kube.times import parse_time
 from quorate.model.claim_usage import DELETE_AFTER, claims_of
 from quorate.model.evidence import Evidence
@@ -58,6 +59,8 @@ OLD = claim("data-db-0", DB)
         (cluster(OLD, "shop-db", {"app": "shop-db"}), "part of the other"),
         (cluster(claim("data-a-postgresql-0", release("a")), "b-postgresql", release("b")), "name of the release"),
         (cluster(claim("data-db-0", DB, unused=TODAY), "store", {"app": "store"}), "left when it was created"),
+        (cluster(OLD, "store", DB, annotations={BIND_COMPLETED: "yes", BOUND_BY_CONTROLLER: "yes"}), "same labels"),
+        (cluster(OLD, "store", DB, annotations={BIND_COMPLETED: "yes"}), ""),  # as after a move
         (cluster(OLD, "queue", {"app": "queue"}), ""),
         (cluster(claim("data-a-redis-0", release("a", "redis")), "a-postgresql", release("a")), ""),
         (cluster(OLD, "db", DB, "storage", created=LONG_AGO), ""),

@@ -24,7 +24,7 @@ from quorate.kube.objects import annotations_of, labels_of, name_of, spec_of
 from quorate.kube.quantity import compare
 from quorate.kube.selectors import matches
 from quorate.kube.stateful_sets import claim_name, claim_templates
-from quorate.model.command import quorate
+from quorate.model.command import Command, quorate
 from quorate.model.discovery import manifest_of
 from quorate.model.finding import Finding, Simulated
 from quorate.model.fix import Delete, Fix, ObjectRef, Patch, set_labels
@@ -192,15 +192,23 @@ def _fix_of_set(comparison: Comparison, pair: Pair) -> Fix:
     before, after = (claim_templates(with_defaults(workload.obj)) for workload in (old, new))
     for was, template in ((was, now) for was in before for now in after if name_of(was) == name_of(now)):
         name, size = name_of(template), requested_storage(template)
+        resize = _resize(old.ref, was, template)
         if grows := compare(size, requested_storage(was)) > 0:
             if (found := _class_of(comparison, was)) and not found.get("allowVolumeExpansion"):
-                return Fix(f"keep the old size, or set allowVolumeExpansion in StorageClass {name_of(found)} first")
+                return Fix(
+                    f"keep the old size, or set allowVolumeExpansion in StorageClass {name_of(found)} first",
+                    risk="quorate resize --storage-class can move the data to a class that allows it",
+                )
             claims = (ObjectRef(HOLD_DATA[0], old.namespace, claim_name(name, old.name, o)) for o in old.ordinals)
             grown += (Patch(claim, {"spec": {"resources": {"requests": {"storage": size}}}}) for claim in claims)
-            resize = quorate("resize", old.ref.argument, n=old.namespace).followed_by("--storage", f"{name}={size}")
             risks.append(f"the StorageClass must allow expansion. This checks that, and does all steps: {resize}")
         if [f for f in differences(was["spec"], template["spec"]) if not (grows and f.startswith("resources"))]:
             risks.append(f"the existing PVCs of {name} keep their size, class and access modes")
+        if compare(size, requested_storage(was)) < 0 or storage_class_name(template) not in (
+            "",
+            storage_class_name(was),
+        ):
+            risks.append(f"to move their data instead, run this before the change: {resize}")
     labels = {} if matches(new.spec["selector"], old.pod_labels) else new.pod_labels
     labels = {key: value for key, value in labels.items() if old.pod_labels.get(key) != value}
     pods = [set_labels(ObjectRef("Pod", old.namespace, old.pod_name(o)), labels) for o in old.ordinals if labels]
@@ -217,6 +225,13 @@ def _fix_of_set(comparison: Comparison, pair: Pair) -> Fix:
             "a running pod cannot get another volume, so the rollout waits. quorate resize --add-claim does all steps"
         )
     return Fix(title, (*grown, Delete(old.ref, orphan=True), *pods), "; ".join(risks))
+
+
+def _resize(ref: ObjectRef, old: Obj, new: Obj) -> Command:
+    """Return the command that gives a claim template and its PVCs the new size and class."""
+    options = (("--storage", requested_storage), ("--storage-class", storage_class_name))
+    words = (w for option, of in options if of(new) not in ("", of(old)) for w in (option, f"{name_of(new)}={of(new)}"))
+    return quorate("resize", ref.argument, n=ref.namespace).followed_by(*words)
 
 
 def _restarts(comparison: Comparison, pair: Pair) -> str:

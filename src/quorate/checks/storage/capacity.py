@@ -245,6 +245,7 @@ def _competing(attachments: Attachments, pod: Obj, driver: str, nodes: Sequence[
 
 FULL, CRITICAL, DAYS_AHEAD = 0.85, 0.97, 4
 """As in KubePersistentVolumeFillingUp of the kubernetes-mixin."""
+MOVES = "the data must be migrated, as quorate resize --storage-class does for a StatefulSet"
 
 
 @check(
@@ -340,8 +341,7 @@ def _expansion_fix(workload: AuditedWorkload, source: ClaimSource, claim: Obj, s
     title, caveat = f"expand {join_words(names_in(source.claims))} to {wanted}", "a volume cannot be shrunk again"
     if storage_class is not None and not storage_class.get("allowVolumeExpansion"):
         return Fix(
-            title,
-            risk=f"StorageClass {name_of(storage_class)} needs allowVolumeExpansion first; otherwise the data must be migrated",
+            title, risk=f"StorageClass {name_of(storage_class)} needs allowVolumeExpansion first; otherwise {MOVES}"
         )
     if workload.operator:
         return Fix(title, risk=f"an operator manages this workload: change the size in {workload.operator}")
@@ -356,24 +356,27 @@ def _expansion_fix(workload: AuditedWorkload, source: ClaimSource, claim: Obj, s
 
 @check(
     "template-differs-from-claims",
-    "volumeClaimTemplates and PVCs differ in size",
+    "volumeClaimTemplates and PVCs differ in size or class",
     severity="warning",
-    reads="the storage requests of the volumeClaimTemplates and of the PVCs",
+    reads="the storage requests and classes of the volumeClaimTemplates and of the PVCs",
     proof="simulates a scale-up after a PVC was expanded. A note if an operator manages the StatefulSet, as it may "
-    "expand new PVCs",
-    fix="run `quorate resize`, which gives the template and the PVCs one size without a restart",
+    "expand new PVCs. Another class is observed: a note unless the template names one that none of its PVCs has",
+    fix="run `quorate resize`, which gives the template and the PVCs one size and class. Only moving data restarts pods",
     not_reported="volumes that the driver rounded up; while `quorate resize` runs; PVCs left over from a scale-down",
     reference="concepts/workloads/controllers/statefulset/#volume-claim-templates",
     needs=(SETS, CLAIMS),
     live=True,
 )
 def template_differs_from_claims(scope: Scope) -> Iterator[Finding]:
-    """The PVCs of a StatefulSet differ in size from its volumeClaimTemplate. A new pod, or one whose PVC is replaced,
-    gets the size in the template.
+    """The PVCs of a StatefulSet differ in size or StorageClass from its volumeClaimTemplate. A new pod, or one whose PVC
+    is replaced, gets what the template says.
     """
     for workload in scope.stateful_sets:
-        sources = [s for s in claim_sources(workload) if s.is_template and _smaller(s)]
-        if not sources or scope.get("configmaps", RECORD_PREFIX + workload.name) is not None:
+        if scope.get("configmaps", RECORD_PREFIX + workload.name) is not None:
+            continue
+        templates = [s for s in claim_sources(workload) if s.is_template]
+        yield from (finding for s in templates if (finding := _other_class(workload, s)))
+        if not (sources := list(filter(_smaller, templates))):
             continue
         source = sources[0]
         size, largest = requested_storage(source.obj), _largest(source)
@@ -393,6 +396,38 @@ def template_differs_from_claims(scope: Scope) -> Iterator[Finding]:
         )
 
 
+def _other_class(workload: AuditedWorkload, source: ClaimSource) -> Finding | None:
+    """PVCs without a class were bound by hand, and the template does not describe them."""
+    found = class_of(workload.scope, source.obj)
+    wanted = name_of(found) if found is not None else storage_class_name(source.obj)
+    classes = list(dict.fromkeys(map(storage_class_name, source.claims)))
+    if not (wanted and all(classes) and set(classes) - {wanted}):
+        return None
+    follows = len(classes) == 1
+    move = resize(workload.ref, [(source.name, wanted)], "--storage-class")
+    if workload.operator:
+        fix = Fix(
+            "use one class", risk=f"an operator manages this StatefulSet: change the class in {workload.operator}"
+        )
+    elif follows:
+        fix = Fix(
+            f"let the template follow its PVCs to StorageClass {classes[0]}",
+            (resize(workload.ref, [(source.name, classes[0])], "--storage-class"),),
+            risk=f"set the same class in the manifest afterwards. To move the data to {wanted} instead: {move.command}",
+            immutable="spec.volumeClaimTemplates",
+        )
+    else:
+        fix = Fix(f"move the other PVCs to StorageClass {wanted}", (move,), risk="their pods stop, one at a time")
+    return workload.finding(
+        source.field("storageClassName"),
+        f"volumeClaimTemplate {source.name} gives StorageClass {wanted}, but its PVCs have {join_words(classes)}",
+        *(f"{name_of(c)} has {storage_class_name(c)}" for c in source.claims[:5]),
+        proof=Observed(f"a new pod, or one whose PVC is replaced, gets {wanted}"),
+        fix=fix,
+        severity="warning" if follows and storage_class_name(source.obj) and not workload.operator else "note",
+    )
+
+
 def _largest(source: ClaimSource) -> str:
     return max(map(requested_storage, (source.obj, *source.claims)), key=quantity.parse)
 
@@ -403,6 +438,11 @@ def _smaller(source: ClaimSource) -> list[Obj]:
     return [c for c in (source.obj, *source.claims) if quantity.compare(requested_storage(c), largest) < 0]
 
 
+def _is_shrunk(source: ClaimSource) -> bool:
+    """Whether all its PVCs have the same size, below that of the template."""
+    return len(set(map(requested_storage, source.claims))) == 1 and source.obj not in _smaller(source)
+
+
 def _same_size_fix(workload: AuditedWorkload, sources: list[ClaimSource]) -> Fix:
     sizes = [(s.name, _largest(s)) for s in sources]
     title = f"resize the template and all PVCs to {join_words(dict.fromkeys(size for _, size in sizes))}"
@@ -411,12 +451,14 @@ def _same_size_fix(workload: AuditedWorkload, sources: list[ClaimSource]) -> Fix
     growing = [c for s in sources for c in _smaller(s) if c is not s.obj]
     classes = (c for claim in growing if (c := class_of(workload.scope, claim)) is not None)
     if fixed := next((c for c in classes if not c.get("allowVolumeExpansion")), None):
-        return Fix(title, risk=f"StorageClass {name_of(fixed)} does not allow volume expansion")
+        return Fix(title, risk=f"StorageClass {name_of(fixed)} does not allow volume expansion, so {MOVES}")
     grows = f"{join_words(names_in(growing))} would be expanded and cannot be shrunk again. " if growing else ""
+    shrunk = [(s.name, requested_storage(s.claims[0])) for s in sources if _is_shrunk(s)]
+    follow = f". If they were shrunk on purpose: {resize(workload.ref, shrunk).command}" if shrunk else ""
     return Fix(
         title,
         (resize(workload.ref, sizes),),
-        risk=f"{grows}Set the same size in the manifest afterwards",
+        risk=f"{grows}Set the same size in the manifest afterwards{follow}",
         immutable="spec.volumeClaimTemplates",
     )
 

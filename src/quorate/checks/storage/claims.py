@@ -119,9 +119,9 @@ def names_in(objects: Iterable[Obj]) -> list[str]:
     return [name_of(o) for o in objects]
 
 
-def resize(ref: ObjectRef, sizes: Sequence[tuple[str, str]]) -> Manual:
-    """Return the step that resizes these volumeClaimTemplates and their PVCs. It asks before it writes."""
-    options = (word for template, size in sizes for word in ("--storage", f"{template}={size}"))
+def resize(ref: ObjectRef, values: Sequence[tuple[str, str]], option: str = "--storage") -> Manual:
+    """Return the step that gives these volumeClaimTemplates and their PVCs a size, or a class. It asks before it writes."""
+    options = (word for template, value in values for word in (option, f"{template}={value}"))
     return Manual(quorate("resize", ref.argument, n=ref.namespace).followed_by(*options), ref)
 
 

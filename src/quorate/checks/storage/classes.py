@@ -263,7 +263,8 @@ def _one_default(default: Obj, sources: list[tuple[str, ClaimSource]]) -> Findin
         proof=Observed(f"new PVCs get {name} today, and another class if the default changes"),
         fix=Fix(
             "set storageClassName in the volumeClaimTemplates of new StatefulSets",
-            risk="the templates of an existing StatefulSet are immutable, and its PVCs keep their class",
+            risk="the templates of an existing StatefulSet are immutable, and its PVCs keep their class: "
+            "quorate resize --storage-class changes both",
         ),
         severity="note",
     )

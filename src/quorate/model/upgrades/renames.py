@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from quorate.kube import Obj
-from quorate.kube.claims import requested_storage
+from quorate.kube.claims import BOUND_BY_CONTROLLER, annotation, is_fully_bound, requested_storage
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.objects import labels_of, name_of
@@ -93,10 +93,11 @@ def _is_abandoned(claim: Claim) -> bool:
 
 
 def _began_empty(claim: Claim) -> bool:
-    """A volume that is older than its PVC may have been given to it with the data."""
+    """A volume that is older than its PVC, or that the PVC has asked for by name, may have come with the data."""
     spec, created = claim.obj["spec"], created_at(claim.obj) or 0
     is_adopted = claim.volume is not None and (created_at(claim.volume) or created) < created - TOGETHER
-    return not (spec.get("dataSource") or spec.get("dataSourceRef") or is_adopted)
+    is_prebound = is_fully_bound(claim.obj) and annotation(claim.obj, BOUND_BY_CONTROLLER) is None
+    return not (spec.get("dataSource") or spec.get("dataSourceRef") or is_adopted or is_prebound)
 
 
 def _by_template(claims: Sequence[Claim]) -> Iterator[tuple[Claim, ...]]:

@@ -24,4 +24,5 @@ definitions:
       reclaimPolicy: {type: string, description: That of the volume.}
       lastBackup: {ref: time, nullable: true, description: The time of its newest backup.}
       deleteAfter: {ref: time, nullable: true, description: The time set by quorate claims mark.}
+      keptBecause: {type: string, description: Why a change of quorate has kept this Released volume.}
       costPerMonth: {type: number, nullable: true, description: Computed from --price.}

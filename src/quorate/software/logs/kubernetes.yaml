@@ -43,7 +43,7 @@ phrases:
 - kind: immutable
   pattern: 'updates to statefulset spec for fields other than .{1,200} are forbidden'
   meaning: 'a field of a StatefulSet would have to change that cannot be changed, such as its claim templates, serviceName or selector'
-  advice: 'Delete only the StatefulSet, so that its pods and claims stay (kubectl delete statefulset NAME --cascade=orphan), and apply or upgrade again. A larger size in the claim templates holds for new claims only: expand the claims that exist themselves'
+  advice: 'Delete only the StatefulSet, so that its pods and claims stay (kubectl delete statefulset NAME --cascade=orphan), and apply or upgrade again. A larger size in the claim templates holds for new claims only: expand the claims that exist themselves. quorate resize --storage or --storage-class changes the template and the claims, also to a smaller size'
   risk: 'without --cascade=orphan all its pods end'
   examples: "StatefulSet.apps \"db\" is invalid: spec: Forbidden: updates to statefulset spec for fields other than 'replicas', 'template', 'updateStrategy' and 'minReadySeconds' are forbidden"
 - kind: invalid-setting

@@ -192,5 +192,9 @@ mistakes:
 
 leaders: ${resource.status.currentPrimary}
 behaviour:
+  volumes: >-
+    To expand, raise spec.storage.size. For another class, set spec.storage.storageClass; then, with at least two instances,
+    delete the PVCs (also that of the WAL) and the pod of one replica at a time, promote a new replica, and replace the
+    former primary last (github.com/cloudnative-pg/cloudnative-pg, docs/src/storage.md)
   switchover: true
   updates: the replicas one at a time, the primary last

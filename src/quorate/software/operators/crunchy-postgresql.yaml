@@ -121,6 +121,10 @@ mistakes:
   fix: run three instances
 
 behaviour:
+  volumes: >-
+    To expand, raise the request in spec.instances[].dataVolumeClaimSpec. For other or smaller volumes, add a second entry
+    to spec.instances, and remove the first when the new replicas have caught up (the tutorial "Resize a Postgres Cluster"
+    of PGO)
   updates: the replicas one at a time, then a switchover, then the former primary
 ---
 like: PostgresCluster

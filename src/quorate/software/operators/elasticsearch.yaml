@@ -188,6 +188,10 @@ mistakes:
   risk: if it already runs, take a snapshot before any pod restarts
 
 behaviour:
+  volumes: >-
+    To expand, raise the request in spec.nodeSets[].volumeClaimTemplates. For another class or smaller volumes, rename the
+    nodeSet in the same update: the operator migrates the data before it removes the old pods ("Volume claim templates" in
+    ECK's documentation)
   updates: one node at a time while the cluster is healthy, the master nodes last
   not-applicable:
     budget-keeps-broken-pods: the operator allows no eviction unless the cluster is green

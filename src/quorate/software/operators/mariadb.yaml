@@ -143,6 +143,9 @@ mistakes:
 
 leaders: ${resource.status.currentPrimary}
 behaviour:
+  volumes: >-
+    To expand, raise spec.storage.size, with spec.storage.resizeInUseVolumes: true
+    (github.com/mariadb-operator/mariadb-operator, docs/storage.md)
   updates: by default the replicas one at a time, the primary last
   not-applicable:
     parallel-start: an init container of each Galera pod waits for the pod before it

@@ -68,3 +68,9 @@ sets:
     set: {/spec/statefulSet/spec/template/spec/terminationGracePeriodSeconds: "${value}"}
 
 backups: []
+
+behaviour:
+  volumes: >-
+    The operator does not resize volumes. Expand each PVC, stop the operator, and delete the StatefulSet and the resource,
+    both with --cascade=orphan; then start the operator, and apply the resource with the new size in
+    spec.statefulSet.spec.volumeClaimTemplates (github.com/mongodb/mongodb-kubernetes-operator, docs/resize-pvc.md)

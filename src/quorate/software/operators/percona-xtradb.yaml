@@ -136,5 +136,9 @@ mistakes:
   fix: create a cluster with volumeSpec.persistentVolumeClaim from a backup of this one
 
 behaviour:
+  volumes: >-
+    To expand, enable spec.enableVolumeExpansion and raise the request in spec.pxc.volumeSpec. To shrink, or without volume
+    expansion, change it there and delete the StatefulSet with --cascade=orphan; then replace the PVC and the pod of one
+    member at a time, each after the last one has synced (github.com/percona/k8spxc-docs, docs/scaling.md)
   not-applicable:
     budget-keeps-broken-pods: the resource has no field for unhealthyPodEvictionPolicy

@@ -128,6 +128,10 @@ mistakes:
   fix: set spec.storage.volumeClaimTemplate, or run two replicas
 
 behaviour:
+  volumes: >-
+    To expand, set spec.paused and raise the request in spec.storage.volumeClaimTemplate; then expand each PVC, delete the
+    StatefulSet with --cascade=orphan, and unset spec.paused (github.com/prometheus-operator/prometheus-operator,
+    Documentation/platform/storage.md)
   not-applicable:
     backup-missing: monitoring data expires with its retention
 ---

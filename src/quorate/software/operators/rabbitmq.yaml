@@ -96,3 +96,8 @@ mistakes:
   message: with a size of 0 the data is in an emptyDir, so a pod that is deleted loses its queues and messages
   fix: create a cluster with a size above 0, and move the clients to it
   risk: the operator cannot add PVCs to a running cluster
+
+behaviour:
+  volumes: >-
+    To expand, raise spec.persistence.storage. The operator refuses a smaller size (github.com/rabbitmq/cluster-operator,
+    internal/scaling)

@@ -230,4 +230,8 @@ mistakes:
   fix: install the Drain Cleaner, or allow one eviction
 
 behaviour:
+  volumes: >-
+    To expand, raise the size in spec.storage of the KafkaNodePool. For another class or smaller volumes of brokers, add a
+    KafkaNodePool, move the partitions there with a KafkaRebalance in the mode remove-brokers, and then delete the old pool
+    ("Managing storage using node pools" in Strimzi's documentation)
   updates: one pod at a time, while no partition falls below min.insync.replicas; the active controller last

@@ -142,6 +142,9 @@ mistakes:
   set: {/spec/numberOfInstances: 3}
 
 behaviour:
+  volumes: >-
+    To expand, raise spec.volume.size; the operator's storage_resize_mode must not be off. It does not shrink volumes
+    (github.com/zalando/postgres-operator, docs/user.md)
   switchover: true
   updates: the replicas one at a time, then a switchover, then the former primary
   waits-for: {httpGet: {path: /readiness, port: 8008}}
