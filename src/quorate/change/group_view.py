@@ -73,6 +73,10 @@ class GroupReader:
         routes = _routes(lists["services"], listed("endpoints")) if not is_simulated else ()
         return GroupView(leaders, status, dict(routes))
 
+    def recognise(self, view: SetView) -> Application:
+        """Return the application of the StatefulSet, without a query. Raises RequestError."""
+        return _application(view, {r: self.writer.list_if_allowed(r, view.namespace) for r in READ}, None)
+
 
 def _application(view: SetView, lists: Mapping[str, list[Obj]], template: Obj | None) -> Application:
     assert view.obj is not None

@@ -9,10 +9,11 @@ from quorate.change import resize, rollout
 from quorate.change.first_answers import FirstAnswers, MemberOptions, Recorded, ask_first
 from quorate.change.group_view import GroupReader, GroupView
 from quorate.change.guards import notes_on_nodes
-from quorate.change.machine import Ask, Begin, Check, Do, Done, Machine, Stop, SwitchOver, Wait, WhichNodes
+from quorate.change.machine import Act, Ask, Begin, Check, Do, Done, Machine, Stop, SwitchOver, Wait, WhichNodes
 from quorate.change.record import kind_of
 from quorate.change.report import ChangePrinter
 from quorate.change.run import MANAGER, Judge, after_reading
+from quorate.change.scale import steps as scale
 from quorate.change.trial import COPIED, CopyWriter, Rehearsal, begin_and_run, causes_of, copy_of, rehearse_change
 from quorate.change.view import CONFIG_MAPS, SetView, read_view
 from quorate.errors import UsageError
@@ -35,7 +36,7 @@ from quorate.sources.members import Members
 from quorate.sources.silences import Silencer, silenced, tail_after_restarts
 from quorate.system.signals import interrupted_by_signals
 
-MACHINES = {m.kind: m for m in (resize.MACHINE, rollout.MACHINE)}
+MACHINES = {m.kind: m for m in (resize.MACHINE, rollout.MACHINE, scale.MACHINE)}
 LOG_LINES = 5
 
 
@@ -79,7 +80,7 @@ class LiveChange:
             report("querying the members")
             return ask_first(self.groups, self.view, options, recorded)
 
-    def next_step(self, queries: bool | None = None) -> Do | Wait | Check | SwitchOver | WhichNodes | Stop | Done:
+    def next_step(self, queries: bool | None = None) -> Do | Wait | Check | SwitchOver | Act | WhichNodes | Stop | Done:
         """Return what the change in progress would do now. With `queries` False no member is queried for that."""
         decision = after_reading(self.machine.decide(self.view), self.writer)
         if isinstance(decision, Ask):

@@ -8,7 +8,7 @@ from quorate.change import guards
 from quorate.change import resize as machine
 from quorate.change.first_answers import FirstAnswers, MemberOptions, check_group
 from quorate.change.live import LiveChange
-from quorate.change.machine import Do, RefusedError, Stop, SwitchOver, Wait, WhichNodes
+from quorate.change.machine import Act, Do, RefusedError, Stop, SwitchOver, Wait, WhichNodes
 from quorate.change.resize import check_drains, with_changes
 from quorate.errors import UsageError
 
@@ -98,12 +98,17 @@ def _act(change: LiveChange, verb: str, options: ResizeOptions) -> int:
             first.notes_for(dry_run=options.dry_run),
         )
         return change.start(begin, notes, yes=options.yes, dry_run=options.dry_run, group=first.group)
-    decision = change.next_step()
+    return show_status(change)
+
+
+def show_status(change: LiveChange) -> int:
+    """Print what the change in progress is about, and its next step. Return the exit code."""
+    view, decision = change.view, change.next_step()
     if isinstance(decision, WhichNodes):
         decision = decision.then(change.writer.list_if_allowed("nodes", ""))
-    state, lines = "in progress", [f"resizing {view.ref.argument} to {machine.describe(view)}"]
+    state, lines = "in progress", [f"resizing {view.ref.argument} to {change.machine.describe(view)}"]
     match decision:
-        case Do(summary=summary):
+        case Do(summary=summary) | Act(summary=summary):
             lines.append(f"next step: {summary}")
         case SwitchOver(leader=leader, target=target):
             lines.append(f"next step: switch over from {leader} to {target}")

@@ -12,6 +12,8 @@ from quorate.kube.objects import uid_of
 from quorate.model.application import Application
 from quorate.model.command import Command, quorate
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
+from quorate.software.entry import Software
+from quorate.software.queries import ScalingStep
 
 # What a state machine decides: write something, wait, stop, or be done.
 
@@ -122,14 +124,31 @@ class SwitchOver:
     application: Application
     leader: str
     target: str
+    way_on: str = field(default="", kw_only=True)
+    """What the user can do if it fails, unless that is to restart the leader without a switchover."""
     where: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Act:
+    """Run a step of the catalogue's section `scaling` in a pod. The next answers show whether it has worked.
+
+    accepted   written if the member accepts it
+    """
+
+    summary: str
+    software: Software
+    step: ScalingStep
+    pod: Obj
+    variables: Mapping[str, Any]
+    accepted: Do | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class Ask:
     """Ask how the group is; `then` takes the answer. For `queries` and `template` see GroupReader.read."""
 
-    then: Callable[[GroupView], Do | Wait | Check | SwitchOver | Stop]
+    then: Callable[[GroupView], Do | Wait | Check | SwitchOver | Act | Stop]
     queries: bool
     template: Obj | None = None
 
@@ -149,7 +168,7 @@ class Read:
     then: Callable[[Mapping[ObjectRef, Obj]], "Decision"]
 
 
-Decision = Read | Do | Wait | Check | SwitchOver | Ask | WhichNodes | Stop | Done
+Decision = Read | Do | Wait | Check | SwitchOver | Act | Ask | WhichNodes | Stop | Done
 
 
 def until_all(names: Sequence[str], state: str) -> str:
@@ -179,7 +198,12 @@ class Machine:
     abort: Begin
     describe: Callable[[SetView], str]
     hold: Callable[[SetView], Decision | None] | None = None
+    command: str = ""
+    """The name of its command, if that is not `kind`."""
 
     def next_commands(self, ref: ObjectRef) -> dict[str, Command]:
         """Return the commands that resume and abort the change."""
-        return {verb: quorate(self.kind, verb, ref.argument, n=ref.namespace) for verb in ("resume", "abort")}
+        return {
+            verb: quorate(self.command or self.kind, verb, ref.argument, n=ref.namespace)
+            for verb in ("resume", "abort")
+        }

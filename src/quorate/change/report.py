@@ -55,7 +55,9 @@ class ChangePrinter:
     def plan(self, title: str, rehearsal: "Rehearsal", notes: Iterable[str]) -> None:
         self.say(title, "strong")
         self._show(*_steps(rehearsal))
-        restarted = f"{', '.join(rehearsal.restarted)} restarted" if rehearsal.restarted else "no pod restarted"
+        restarted = (
+            f"{', '.join(pod for pod in rehearsal.restarted if pod not in rehearsal.removed) or 'no pod'} restarted"
+        )
         away = f", at most {rehearsal.away} unavailable at once" if rehearsal.away else ""
         self.say(
             f"In simulated Kubernetes {rehearsal.kubernetes} this took {human_duration(rehearsal.duration)}; {restarted}{away}."

@@ -13,7 +13,7 @@ from quorate.change.crashes import crash_of
 from quorate.change.gate import Gate
 from quorate.change.group_view import GroupView
 from quorate.change.leadership import NO_LEADER, goes_last
-from quorate.change.machine import Ask, Check, Decision, Do, Done, Machine, Stop, SwitchOver, Wait, until_all
+from quorate.change.machine import Act, Ask, Check, Decision, Do, Done, Machine, Stop, SwitchOver, Wait, until_all
 from quorate.change.view import SetView, revision_of, why_down
 from quorate.kube import Obj
 from quorate.kube.budgets import refusal
@@ -183,7 +183,7 @@ def pod_names(view: SetView, members: Iterable[int]) -> str:
 
 def update_next(
     view: SetView, change: Change, old: list[int], group: GroupView
-) -> Do | Wait | Check | SwitchOver | Stop:
+) -> Do | Wait | Check | SwitchOver | Act | Stop:
     """Return the next step towards updating one of these pods.
 
     One at a time, as StatefulSets with the policy Parallel, or with maxUnavailable, would update several at once.
@@ -201,7 +201,7 @@ def update_next(
     name = names[following]
     if reason := next(view.dying_claims([following]), ""):
         return Stop(reason)
-    step: Do | Wait | Check | SwitchOver | Stop | None = gate.before_restart(name)
+    step: Do | Wait | Check | SwitchOver | Act | Stop | None = gate.before_restart(name)
     if isinstance(step, SwitchOver):
         # Only a verified pod may lead, even in the middle of a batch.
         unverified = _judge(view, view.obj, change, updated, is_last=True)

@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any, Literal
 
 from quorate.change.group_view import GroupReader, GroupView
-from quorate.change.machine import Ask, Check, Decision, Do, Done, Read, Stop, SwitchOver, Wait, WhichNodes
+from quorate.change.machine import Act, Ask, Check, Decision, Do, Done, Read, Stop, SwitchOver, Wait, WhichNodes
 from quorate.change.record import reason_to_leave
 from quorate.change.switchover import LiveGroup, switch_over
 from quorate.change.view import SetView, read_view
@@ -18,6 +18,7 @@ from quorate.kube.pod import is_ready
 from quorate.kube.times import human_duration
 from quorate.model.command import get
 from quorate.model.fix import Create, Delete
+from quorate.model.status.answers import MAX_DETAIL
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
 
@@ -203,6 +204,8 @@ class _Run:
                 self.answer.renew(self.view, decision)
                 return None  # Meanwhile a pod may have failed, or the change may have been paused.
             decision = decision.then(self.answer.group)
+        if isinstance(decision, Act):
+            return self._act(decision)
         answered = _answered(decision, self.writer, self.judge)
         if isinstance(answered, Do):
             return self._write(answered)
@@ -213,7 +216,7 @@ class _Run:
 
     def _switch_over(self, step: SwitchOver) -> Stop | None:
         leader, members = step.leader, self.answer.groups.members
-        way_on = f"{leader} was not restarted. To restart it without a switchover, add --no-switchover"
+        way_on = step.way_on or f"{leader} was not restarted. To restart it without a switchover, add --no-switchover"
         if self.sent[leader + step.where] >= MAX_REPEATS:
             return Stop(f"the leadership keeps returning to {leader}, e.g. because of its priority\n{way_on}")
         assert members is not None
@@ -232,6 +235,20 @@ class _Run:
         summary = f"switch over from {leader} to {result.leader}{step.where}"
         self._done(Event(self.writer.now, "done", summary, self.view))
         return None
+
+    def _act(self, act: Act) -> Done | Stop | None:
+        """An error does not show that nothing has happened, so the members are asked again before any repetition."""
+        members = self.answer.groups.members
+        assert members is not None
+        if self.sent[act.summary] >= MAX_REPEATS:
+            return Stop(f"this step is accepted, but has no lasting effect: {act.summary}")
+        self.answer.forget()
+        if refusal := members.act(act.software, act.step, act.pod, act.variables):
+            until = f"until the members accept the step to {act.summary}"
+            return self._wait(Wait(until, RETRY_TIMEOUT, detail=refusal[-MAX_DETAIL:]))
+        self.sent[act.summary] += 1
+        self._done(Event(self.writer.now, "done", act.summary, self.view))
+        return self._write(act.accepted) if act.accepted else None
 
     def _done(self, event: Event) -> None:
         self.waiting = self.failing_since = None
@@ -306,7 +323,7 @@ def _unexpected(do: Do, counts: Counter[str], planned: Collection[str] | None) -
 
 def after_reading(
     decision: Decision, writer: ClusterWriter
-) -> Do | Wait | Check | SwitchOver | Ask | WhichNodes | Stop | Done:
+) -> Do | Wait | Check | SwitchOver | Act | Ask | WhichNodes | Stop | Done:
     """Return the decision; in place of a Read, what follows from its objects. Raises RequestError."""
     while isinstance(decision, Read):
         decision = decision.then({ref: obj for ref in decision.refs if (obj := writer.read(ref)) is not None})

@@ -9,13 +9,16 @@ from typing import Any, Literal, Protocol, get_args
 
 import msgspec
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration, Instant
+from quorate.kube.objects import name_of
 from quorate.model.application import Application
 from quorate.model.status.answers import MAX_DETAIL
 from quorate.model.status.calls import Exec, pod_variable, requests_for, status_section
 from quorate.model.status.group import GroupStatus, MemberStatus
 from quorate.model.wording import amount_text
-from quorate.software.queries import Switchover
+from quorate.software.entry import Software
+from quorate.software.queries import Action, Switchover
 from quorate.sources.members import Members
 
 Step = Literal["pause", "act", "resume"]
@@ -123,23 +126,24 @@ def commands_of(leader: MemberStatus, target: MemberStatus) -> str:
         if section is None or (action := getattr(section, step)) is None:
             continue
         member = leader if action.at == "leader" else target
-        requests = (
-            (c, r)
-            for c in action.calls
-            for r in requests_for(software, (c,), member.pod or {}, section.limit, variables)
-        )
-        call, request = next(requests, (None, None))
-        if call is None or request is None:
+        if not member.pod or not (own := commands_for(software, action, member.pod, section.limit, variables)):
             return ""
-        lines.append(f"# in container {request.container} of {member.name}")
-        if not isinstance(request, Exec):
-            lines.append(f"# to port {request.port}: {request.path or request.send}")
-        elif call.script:
-            arguments = request.command[4:]  # after sh -c SCRIPT NAME
-            lines += [shlex.join(("set", "--", *arguments))] * bool(arguments) + call.script.splitlines()
-        else:
-            lines.append(shlex.join(request.command))
+        lines += own
     return "\n".join(lines)
+
+
+def commands_for(software: Software, action: Action, pod: Obj, limit: int, variables: dict[str, Any]) -> list[str]:
+    """Return the lines that an action runs in a pod, for people to read; none if it does not fit the pod."""
+    for call in action.calls:
+        for request in requests_for(software, (call,), pod, limit, variables):
+            where = f"# in container {request.container} of {name_of(pod)}"
+            if not isinstance(request, Exec):
+                return [where, f"# to port {request.port}: {request.path or request.send}"]
+            if not call.script:
+                return [where, shlex.join(request.command)]
+            arguments = request.command[4:]  # after sh -c SCRIPT NAME
+            return [where, *[shlex.join(("set", "--", *arguments))] * bool(arguments), *call.script.splitlines()]
+    return []
 
 
 def switch_over(group: LiveGroup, clock: Clock, leader: str, target: str) -> Result:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 
 from quorate.change.group_view import GroupReader, GroupView
-from quorate.change.machine import Ask, Begin, Check, Decision, Do, Done, Machine, Stop, SwitchOver, Wait
+from quorate.change.machine import Act, Ask, Begin, Check, Decision, Do, Done, Machine, Stop, SwitchOver, Wait
 from quorate.change.run import (
     CONFLICT,
     MANAGER,
@@ -66,6 +66,7 @@ class Rehearsal:
     away        the most pods that were not ready at once
     restarted   the pods that were replaced or restarted
     kubernetes  the version that was simulated
+    removed     those of `restarted` that the StatefulSet no longer has
     """
 
     result: Done | Stop
@@ -74,6 +75,7 @@ class Rehearsal:
     away: int
     restarted: tuple[str, ...]
     kubernetes: Kubernetes = DEFAULT
+    removed: tuple[str, ...] = ()
 
     @property
     def planned(self) -> set[str] | None:
@@ -93,7 +95,7 @@ class Rehearsal:
             "steps": steps,
             "seconds": self.duration / SECOND,
             "maxUnavailable": self.away,
-            "restarted": list(self.restarted),
+            "restarted": [name for name in self.restarted if name not in self.removed],
             "kubernetesVersion": str(self.kubernetes),
         }
 
@@ -197,8 +199,10 @@ class _Simulated:
         self._skip(decision)
         return decision
 
-    def _answer(self, ask: Ask, group: GroupView) -> Do | Wait | Check | SwitchOver | Stop:
+    def _answer(self, ask: Ask, group: GroupView) -> Do | Wait | Check | SwitchOver | Act | Stop:
         step = ask.then(group)
+        if isinstance(step, Wait) and step.awaited is not None:
+            return step.awaited
         if isinstance(step, Wait) and step.detail:
             # Simulated members that do not get there by themselves, as sealed ones, are no reason to refuse the change.
             since = self.objections.setdefault(step.until, self.world.now)
@@ -279,9 +283,10 @@ def rehearse(
         result = act(writer, view, events.append)
     except RequestError as error:
         result = Stop(str(error))
-    return Rehearsal(
-        result, tuple(events), writer.now - started, members.away, tuple(members.restarted), world.config.kubernetes
-    )
+    left = read_view(writer, namespace, name).members
+    removed = tuple(pod for i, pod in view.members.items() if left and i not in left)
+    away, restarted = max(0, members.away - len(removed)), tuple(members.restarted)
+    return Rehearsal(result, tuple(events), writer.now - started, away, restarted, world.config.kubernetes, removed)
 
 
 def begin_and_run(

@@ -19,6 +19,7 @@ Examples:
   quorate resize sts/db --storage 200Gi --claims-only
   quorate resize sts/db --field podManagementPolicy=Parallel
   quorate resize sts/db --add-claim wal=10Gi:/var/lib/wal
+  quorate resize sts/etcd --replicas 3
   quorate resize resume sts/db
 
 Only --add-claim restarts pods. The change is simulated first, and nothing is changed until you confirm the plan. With manifests
@@ -67,6 +68,12 @@ def _volume(text: str) -> tuple[str, str, str]:
     type=Parsed("NAME=SIZE:PATH", _volume),
     help="Add a volumeClaimTemplate. Pods restart one at a time.",
 )
+@click.option(
+    "--replicas",
+    type=click.IntRange(min=1),
+    metavar="N",
+    help="New number of members. They join or leave one at a time.",
+)
 @flag("--committed", help="The change is already in the repository that Argo CD or Flux applies.")
 @ignore_cordons
 @member_options
@@ -78,6 +85,10 @@ def resize(field: Sequence[tuple[str, str]], **options: Any) -> int:
     refuse_if(
         options["claims_only"] and (options["volumes"] or field),
         "--claims-only leaves the StatefulSet unchanged: it cannot be used with --add-claim or --field",
+    )
+    refuse_if(
+        options["replicas"] and any((field, options["storage"], options["volumes"], options["claims_only"])),
+        "--replicas cannot be combined with another change: make one after the other",
     )
     return _run("", fields={name.removeprefix("spec."): value for name, value in field}, **options)
 
@@ -111,7 +122,13 @@ def abort(**options: Any) -> int:
 def _run(verb: str, given: Input, output: str, cluster_label: str | None = None, **options: Any) -> int:
     from quorate.change.live import LiveChange
     from quorate.change.live_resize import ResizeOptions, run_resize
+    from quorate.change.record import kind_of
     from quorate.change.resize import MACHINE
+    from quorate.change.scale.command import run_scale
+    from quorate.change.scale.steps import KIND
 
     silencer = silencer_for(given.alertmanager, cluster_label, "quorate resize") if given.alertmanager else None
-    return run_resize(LiveChange(given, MACHINE, output, silencer), verb, ResizeOptions(**options))
+    change, replicas = LiveChange(given, MACHINE, output, silencer), options.pop("replicas", None)
+    if replicas or (verb and change.view.record is not None and kind_of(change.view.record) == KIND):
+        return run_scale(change, verb, replicas or 0, ResizeOptions(**options))
+    return run_resize(change, verb, ResizeOptions(**options))

@@ -27,6 +27,7 @@ from quorate.software.queries import MemberState, Peer, Symptom
 
 SETTLED = 2 * MINUTE
 """A model begins as if the members that are away had been for so long: a failover is over by then."""
+VOTES_AFTER = {"remove": None, "add": False, "promote": True}
 
 
 class PassiveApplication(SimulatedApplication):
@@ -82,9 +83,14 @@ class SimulatedMembers:
         self._world, self._deployed, self._leaders = world, deployed, leaders
         self._found: dict[str, tuple[int, dict[str, PassiveApplication]]] = {}
         """Namespace -> (the revision of the cluster at which they were found, its applications by name)."""
+        self._listed: dict[tuple[str, str], dict[str, bool | None]] = {}
+        """(namespace, application) -> pod -> whether it votes, or None if it was removed, for those that a command has changed."""
 
     def __call__(self, pod: Obj, arguments: Sequence[str]) -> bytes:
-        """Return the member's Answer as JSON. With the arguments `switchover POD` that pod is made the leader first."""
+        """Return the member's Answer as JSON. With the arguments `switchover POD` that pod is made the leader first.
+
+        `remove POD`, `add POD` and `promote POD` change the list of members. The models take no notice of that list.
+        """
         return msgspec.json.encode(self._answer(pod, arguments))
 
     def _answer(self, pod: Obj, arguments: Sequence[str]) -> Answer:
@@ -97,11 +103,14 @@ class SimulatedMembers:
         }
         if (member := members.get(name_of(pod))) is None:
             return Answer("not-asked", detail="the simulator has no model of it")
+        changed = self._listed.setdefault((namespace_of(pod), member.spec.title), {})
         match arguments:
+            case [step, name] if step in VOTES_AFTER and member.answer.state:
+                changed[name] = VOTES_AFTER[step]
             case ["switchover", name] if member.answer.state:
                 if name not in members or not member.application.hand_over(members[name].name):
                     return Answer("unreadable", detail=f"{name} cannot become the leader now")
-        return member.answer
+        return member.answer_with(changed)
 
     def _applications_in(self, namespace: str) -> Sequence[SimulatedApplication]:
         world = self._world
@@ -164,6 +173,18 @@ class _Member:
         if not self.application.is_running(self.pod):
             return Answer("down", detail="its server has not started")
         return Answer("timeout") if is_hung(self.pod) else Answer(state=self._state())
+
+    def answer_with(self, changed: Mapping[str, bool | None]) -> Answer:
+        """Return its answer with the list of members, if commands can change that. `changed`: see SimulatedMembers."""
+        answer, scaling = self.answer, status_section(self.spec.software).scaling
+        if answer.state is None or not (scaling and scaling.remove):
+            return answer
+        pods = {name: name_of(pod) for name, pod in self.application.member_pods().items()}
+        listed = {**{pods.get(m.name, m.name): m.votes for m in self.spec.members}, **changed}
+        if (votes := listed.get(name_of(self.pod))) is None:
+            return Answer("down", detail="it was removed from its group")
+        peers = tuple(Peer(names=(name,), votes=own) for name, own in listed.items() if own is not None)
+        return Answer(state=msgspec.structs.replace(answer.state, members=peers, votes=votes))
 
     def _state(self) -> MemberState:
         application, member, group = self.application, self.application.members[self.name], self.group

@@ -31,7 +31,8 @@ Symptom = Literal[
     "member-down",
 ]
 """What a member can report about itself or its group."""
-VARIABLES = ("pod", "https", "env", "flags", "paths", "ports", "limit", "leader", "target", "value", "series")
+_OF_ACTIONS = ("leader", "target", "others", "remaining")
+VARIABLES = ("pod", "https", "env", "flags", "paths", "ports", "limit", *_OF_ACTIONS, "value", "series")
 """Those of all templates in the section, besides the names of its queries."""
 
 
@@ -140,7 +141,7 @@ class MemberState(Section):
 
 
 class Action(Section):
-    """A step of a switchover.
+    """A step of a switchover, or of scaling.
 
     Its templates also have `leader` and `target`: their states, with `pod`, `ip`, and `listed`, the names by which the leader
     lists them.
@@ -165,6 +166,38 @@ class Switchover(Section):
     """The software chooses the new leader, so every candidate must be caught up."""
     limit: Seconds = 30
     """Seconds until the new leader must have taken over."""
+
+
+ScalingStep = Literal["check", "remove", "forget", "add", "promote"]
+
+
+class Scaling(Section):
+    """How members leave and join, for `quorate resize --replicas`. Write it only if every member has all data.
+
+    In its templates `target` is the member that leaves or joins, and `others` lists the pods of the other members that vote.
+    Actions run in the leader's pod. They are repeated until they have worked, so a second run must do no harm.
+    """
+
+    check: Action | None = None
+    """Only reads, before the plan of a scale-down to `remaining` members with data. Output that is not accepted says why not."""
+    remove: Action | None = None
+    """Takes the target off the list of `members` while its pod still runs. Without it, the pod is just stopped."""
+    forget: Action | None = None
+    """Runs in each voter in turn when the target's pod is gone. It must itself wait for its result: no state shows that."""
+    add: Action | None = None
+    """Puts the target on the list of `members` before its pod starts, without a vote, as it may never come."""
+    promote: Action | None = None
+    """Gives the target a vote when it has caught up."""
+    joins_if: Regex = ""
+    """In the configuration, if an empty member joins the group only with such a setting."""
+    cannot_join: Template = ""
+    """Why the target would not join with the settings of its container; empty if it may."""
+    to_join: str = ""
+    """What to change then, in words."""
+    note: str = ""
+    """For the plan of a scale-down."""
+    limit: Seconds = 30
+    """Seconds that an action may take."""
 
 
 class Status(Section):
@@ -193,5 +226,6 @@ class Status(Section):
     limit: Seconds = 5
     """Seconds that a query may take."""
     switchover: Switchover | None = None
+    scaling: Scaling | None = None
     tried: tuple[str, ...] = ()
     """The programs and versions with which it was tested."""

@@ -4,9 +4,9 @@ import re
 import time
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
-from typing import Any, Literal
+from typing import Any, Literal, get_args
 
 import msgspec
 
@@ -19,7 +19,7 @@ from quorate.model.status.answers import Answer, Answers, Outcome, Reply, answer
 from quorate.model.status.calls import Connect, Request, container_of, requests_for, status_section
 from quorate.model.status.group import GroupStatus, MemberStatus
 from quorate.software.entry import Software
-from quorate.software.queries import Action, Query
+from quorate.software.queries import Action, Query, ScalingStep
 from quorate.software.templates import TemplateError
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ClusterError, status_message
@@ -111,19 +111,26 @@ class Members:
         return failed
 
     def act(
-        self, software: Software, step: Literal["pause", "act", "resume"], pod: Obj, variables: Mapping[str, Any]
+        self,
+        software: Software,
+        step: Literal["pause", "act", "resume", ScalingStep],
+        pod: Obj,
+        variables: Mapping[str, Any],
     ) -> str:
-        """Run a step of the software's switchover in this pod. Return why it was not accepted; "" if it was, or is not needed.
+        """Run a step of a switchover or of scaling in this pod. Return why it was not accepted; "" if it was, or is not needed.
 
         `variables` has `leader` and `target`, see `Action`. Only the answers afterwards show whether it has worked.
         """
-        action: Action | None = getattr(status_section(software).switchover, step, None)
+        section = status_section(software)
+        scaling = section.scaling if step in get_args(ScalingStep) else None
+        action: Action | None = getattr(scaling or section.switchover, step, None)
         if action is None:
             return f"no switchover is known for {software.name}" if step == "act" else ""
         if simulator := self.simulator():
-            answer = simulator(pod, f"switchover {variables['target']['pod']}" if step == "act" else "status")
+            answer = simulator(pod, f"{'switchover' if step == 'act' else step} {variables['target']['pod']}")
             return "" if answer.state else answer.detail or answer.failure
-        reply = self.run(software, action.calls, pod, variables) or Reply("not-asked")
+        members = replace(self, limit=scaling.limit) if scaling else self
+        reply = members.run(software, action.calls, pod, variables) or Reply("not-asked")
         message = sanitize(" ".join(f"{reply.text} {reply.stderr}".split()))
         if reply.outcome != "answered":
             return Answer(reply.outcome, detail=message).failure

@@ -87,16 +87,27 @@ def requests_for(
     software: Software, query: Query, pod: Obj, limit: float, variables: Mapping[str, Any] | None = None
 ) -> Iterator[Request]:
     """Yield the ways of a query that fit the pod, in order. `limit`: seconds for the whole request. Raises TemplateError."""
-    # The client gives up first, so that its own message arrives.
-    seconds, section = max(1, int(limit) - 1), status_section(software)
+    section = status_section(software)
     for call in query:
         if (container := container_of(software, pod, call.container)) is None:
             continue
-        known = {"pod": pod_variable(pod), "limit": seconds, **_settings(container), **(variables or {})}
-        for name, template in section.variables.items():
-            known[name] = render(template, known)
+        known = _variables(section, pod, container, limit, variables or {})
         if not call.when or render(call.when, known):
             yield _request(call, container, section.prelude, known)
+
+
+def rendered_for(software: Software, template: str, pod: Obj, variables: Mapping[str, Any]) -> str:
+    """Return the value of a template that has the variables of a Call. Raises TemplateError."""
+    section = status_section(software)
+    return str(render(template, _variables(section, pod, container_of(software, pod) or {}, section.limit, variables)))
+
+
+def _variables(section: Status, pod: Obj, container: Obj, limit: float, more: Mapping[str, Any]) -> dict[str, Any]:
+    # The client gives up first, so that its own message arrives.
+    known = {"pod": pod_variable(pod), "limit": max(1, int(limit) - 1), **_settings(container), **more}
+    for name, template in section.variables.items():
+        known[name] = render(template, known)
+    return known
 
 
 def _request(call: Call, container: Obj, prelude: str, variables: Mapping[str, Any]) -> Request:

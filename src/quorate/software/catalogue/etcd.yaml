@@ -131,7 +131,7 @@ status:
         said=$(limited etcdctl "$@" 2>&1)
         case $PASSWORD:$said in
           ?*:*'user name is empty'*) export ETCDCTL_USER="root:$PASSWORD"; limited etcdctl "$@" ;;
-          *:[\[{]* | *:Leadership*) echo "$said" ;;
+          *:[\[{]* | *:Leadership* | *:Member* | *:Added*) echo "$said" ;;
           *) echo "$said" >&2 ;;
         esac
       args: [endpoint, status, -w, json, "${shell_options}"]
@@ -210,4 +210,46 @@ status:
       - run: [etcdctl, move-leader, "${target.id}", "${options}"]
       accepted: Leadership transferred
     limit: 15
+  scaling:
+    # It refuses for some seconds after any member's start. The removed process exits, and does so again at each start.
+    remove:
+      calls:
+      - when: ${needs_shell}
+        script: *ask
+        args: [member, remove, &id "${target.listed.filter(name, name.matches('^[0-9a-f]{10,16}$'))[0]}", "${shell_options}"]
+      - run: [etcdctl, member, remove, *id, "${options}"]
+      accepted: removed from cluster
+    add:
+      calls:
+      - when: ${needs_shell}
+        script: *ask
+        args:
+        - member
+        - add
+        - ${target.pod}
+        - --learner
+        - &urls --peer-urls=${leader.listed.filter(url, url.contains('://')).join(',').replace('://' + leader.pod + '.', '://' + target.pod + '.')}
+        - ${shell_options}
+      - run: [etcdctl, member, add, "${target.pod}", --learner, *urls, "${options}"]
+      accepted: added (?:as learner )?to cluster
+    promote:
+      calls:
+      - when: ${needs_shell}
+        script: *ask
+        args: [member, promote, *id, "${shell_options}"]
+      - run: [etcdctl, member, promote, *id, "${options}"]
+      accepted: promoted in cluster
+    joins-if: (?i)cluster[-_]state\b.*existing|state\W+existing
+    # A new member compares --initial-cluster with the group, and exits if they differ.
+    cannot-join: >-
+      ${cel.bind(state, flags[?'initial-cluster-state'].or(env.?ETCD_INITIAL_CLUSTER_STATE).orValue(''),
+      cel.bind(names, flags[?'initial-cluster'].or(env.?ETCD_INITIAL_CLUSTER).orValue('').findAll('[^,=]+=').map(name, name.replace('=', '')),
+      state == 'new' ? 'it starts with --initial-cluster-state=new' :
+      names == [] || names.exists(name, name.contains('$')) ||
+      (names + others + [target.pod]).all(name, name in names && name in others + [target.pod]) ? '' :
+      'its --initial-cluster lists ' + names.join(', ')))}
+    to-join: >-
+      A new member needs --initial-cluster-state=existing, and an --initial-cluster that lists exactly the present members and itself.
+      Members with data ignore both. Change them with quorate rollout first; with a fixed list, for one new member at a time.
+    note: clients that have a fixed list of endpoints must drop the removed members
   tried: [etcd 3.4.23, etcd 3.5.16, etcd 3.5.30]

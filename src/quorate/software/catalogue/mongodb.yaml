@@ -242,4 +242,32 @@ status:
       - script: |
           evaluate 'var reply = run({replSetStepDown: 30, secondaryCatchUpPeriodSecs: 5}); print(reply.ok ? "stepped down" : reply.errmsg)'
       accepted: stepped down
+  scaling:
+    # The primary refuses a new configuration until a majority has the one before.
+    remove:
+      accepted: reconfigured
+      calls:
+      - args: [remove, "${target.listed[0]}"]
+        script: &reconfigure |
+          case $2 in *[!]A-Za-z0-9.:_[-]*) echo "not an address: $2"; exit ;; esac
+          evaluate 'var step = "'$1'", host = "'$2'", reply = run({replSetGetConfig: 1}), config = reply.config;
+            if (config) {
+              var own = config.members.filter(m => m.host == host)[0], id = Math.max(...config.members.map(m => Number(m._id))) + 1;
+              if (step == "remove") config.members = config.members.filter(m => m !== own);
+              if (step == "add" && !own) config.members.push({_id: id, host: host, votes: 0, priority: 0});
+              if (step == "promote" && own) own.votes = own.priority = 1;
+              config.version++;
+              delete config.term;
+              reply = run({replSetReconfig: config, maxTimeMS: 15000});
+            }
+            print(reply.ok ? "reconfigured" : reply.errmsg)'
+    add:
+      accepted: reconfigured
+      calls:
+      - {script: *reconfigure, args: [add, "${leader.listed[0].replace(leader.pod + '.', target.pod + '.')}"]}
+    promote:
+      accepted: reconfigured
+      calls:
+      - {script: *reconfigure, args: [promote, "${target.listed[0]}"]}
+    note: clients whose write concern is a number need at least that many members
   tried: [MongoDB 8.3.7 with mongosh 2.12.0, MongoDB 4.2.15]

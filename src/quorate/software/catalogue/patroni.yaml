@@ -150,4 +150,28 @@ status:
           done 2>/dev/null
           limited patronictl ${PATRONICTL_CONFIG_FILE:+-c "$PATRONICTL_CONFIG_FILE"} switchover --candidate "$1" --force </dev/null
       accepted: Successfully switched over|[Ss]witched over to
+  # A member is one as long as it runs: nothing has to be removed or added.
+  scaling:
+    check:
+      accepted: ^enough
+      calls:
+      - args: ["${pod.ip}", *port, "${remaining}"]
+        script: |
+          limited python3 -IS - "$@" <<'PYTHON'
+          import http.client as http, json, ssl, sys
+          def get(connection):
+              connection.request("GET", "/config")
+              return json.load(connection.getresponse())
+          try:
+              config = get(http.HTTPConnection(sys.argv[1], int(sys.argv[2])))
+          except (ConnectionResetError, http.BadStatusLine):
+              config = get(http.HTTPSConnection(sys.argv[1], int(sys.argv[2]), context=ssl._create_unverified_context()))
+          def is_on(name):
+              return str(config.get(name)).lower() in ("true", "on", "yes", "1", "quorum")
+          needed = int(config.get("synchronous_node_count", 1)) if is_on("synchronous_mode") and is_on("synchronous_mode_strict") else 0
+          print("enough" if int(sys.argv[3]) > needed else "synchronous_mode_strict demands %d standby(s) for each commit: change that first (patronictl edit-config)" % needed)
+          PYTHON
+    note: >-
+      Patroni drops the replication slot of a removed member, since version 4 after member_slots_ttl (30 minutes). Until then, and
+      for ever if the slot is listed under `slots`, the primary keeps its WAL
   tried: [Patroni 3.0.2 with PostgreSQL 15, Patroni 4.0.7 with PostgreSQL 17]

@@ -151,3 +151,49 @@ status:
         args: ["${settings}"]
         stdin-flag: requirepass
       - {script: *switch, args: ["${settings}"], stdin-flag: requirepass}
+  scaling:
+    check:
+      accepted: ^enough
+      calls:
+      - container: ^(?!sentinel |.* 26379\b)
+        script: &enough |
+          said=$(ask_server "$1")
+          case $said in *role:master*) ;; *) echo "$said"; exit ;; esac
+          needed=$(echo "$said" | sed -n 's/^needs_replicas:\([0-9]*\).*/\1/p')
+          case $said in *min_slaves_good_slaves:*) needed=${needed:-1} ;; *) needed=0 ;; esac
+          if [ "$2" -gt "$needed" ]; then echo enough; else echo "it would refuse writes: lower min-replicas-to-write, which is $needed"; fi
+        args: ["${settings}", "${remaining}"]
+        stdin-flag: requirepass
+      - {script: *enough, args: ["${settings}", "${remaining}"], stdin-flag: requirepass}
+    # A Sentinel never forgets by itself, and a failover needs a majority of all Sentinels that it has ever seen.
+    # After a reset it cannot take part in one until it has found the others again, so that is awaited.
+    forget:
+      accepted: ^forgotten
+      calls:
+      - container: '^sentinel |^\S* \S*-sentinel\b| 26379\b'
+        script: &forget |
+          LIMIT=2
+          configure sentinel "$1"
+          # If it monitors several groups, that of our primary.
+          known() {
+            all=$(ask info sentinel | tr -d '\r' | grep '^master[0-9]')
+            case $all in *master1:*) echo "$all" | grep -F -e "address=$2." -e "address=$3:" ;; *) echo "$all" ;; esac
+          }
+          line=$(known "$@")
+          case $line in *status=ok*",$4") echo forgotten; exit ;; *status=ok*) ;; *) echo "its Sentinel knows no healthy primary"; exit ;; esac
+          group=${line#*name=}
+          ask sentinel reset "${group%%,*}" >/dev/null
+          end=$(($(date +%s) + 22))
+          until line=$(known "$@"); [ "${line%",$4"}" != "$line" ]; do
+            [ "$(date +%s)" -lt $end ] || { echo "expected $4, but its Sentinel has $line"; exit; }
+            sleep 0.5
+          done
+          echo forgotten
+        args: &expected
+        - ${settings}
+        - ${leader.pod}
+        - ${leader.ip}
+        - slaves=${size(leader.?replicas.orValue([]))},sentinels=${size(others)}
+        stdin-flag: requirepass
+      - {script: *forget, args: *expected, stdin-flag: requirepass}
+    note: the quorum of the Sentinels is not changed. A failover needs at least that many of them

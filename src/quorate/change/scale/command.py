@@ -1,0 +1,178 @@
+"""`quorate resize --replicas`: whether the change may begin, and what its plan says."""
+
+import re
+from collections.abc import Iterator
+from functools import partial
+
+from quorate.change import guards
+from quorate.change.first_answers import FirstAnswers
+from quorate.change.live import LiveChange
+from quorate.change.live_resize import ResizeOptions, show_status
+from quorate.change.machine import RefusedError
+from quorate.change.scale import steps
+from quorate.change.switchover import commands_for
+from quorate.change.view import SetView, open_rollout
+from quorate.errors import UsageError
+from quorate.kube import Obj
+from quorate.kube.objects import field_at, name_of, with_spec
+from quorate.kube.stateful_sets import ordinals, pod_name
+from quorate.model.application import Application
+from quorate.model.command import kubectl, quorate
+from quorate.model.redaction import sanitize
+from quorate.model.replication import majority
+from quorate.model.status.calls import rendered_for, status_section
+from quorate.model.wording import plural
+from quorate.software.queries import Scaling, ScalingStep
+from quorate.software.templates import TemplateError
+
+AUTOSCALERS = "horizontalpodautoscalers.autoscaling"
+
+
+def run_scale(change: LiveChange, verb: str, replicas: int, options: ResizeOptions) -> int:
+    """Start the change, or carry out `verb` on the one in progress. Return the exit code. Raises QuorateError."""
+    change.machine, view = steps.MACHINE, change.view
+    if options.exec is False or options.no_switchover:
+        raise UsageError("scaling needs the members' answers and a switchover: leave out --no-exec and --no-switchover")
+    start = partial(change.start, yes=options.yes, dry_run=options.dry_run)
+    if verb == "status":
+        return show_status(change)
+    if not verb and view.record is not None:
+        return change.refuse_second()
+    first = change.ask_first(options) if view.obj is not None else FirstAnswers()
+    if verb:
+        resume = partial(steps.go_on, ignored=list(options.ignore_problem)) if options.ignore_problem else None
+        return start(steps.abort if verb == "abort" else resume, (), group=first.group)
+    size = len(view.members)
+    if size == replicas:
+        status = first.group.status
+        problems = [*(p.text for p in status.problems), *status.unknowns] if status else first.notes
+        return change.end("unneeded", f"{view.ref.argument} already has {plural(size, 'replica')}", problems)
+    wanted = steps.Change(size, replicas, size, committed=options.committed, ignored=list(options.ignore_problem))
+    try:
+        _check_set(change, wanted)
+        if first.group.status is None:
+            raise RefusedError(*first.notes[:1], "without the answers of its members, no group is scaled")
+        turn = steps.Turn(view, wanted, first.group, {})
+        _check_group(change, turn)
+    except (RefusedError, TemplateError) as error:
+        return change.end("refused", str(error))
+    notes = FirstAnswers(notes=(*_notes_on_result(turn), *_notes_on_commands(turn))).notes_for(dry_run=options.dry_run)
+    return start(partial(steps.begin, change=wanted), notes, group=first.group)
+
+
+def _check_set(change: LiveChange, wanted: steps.Change) -> None:
+    view, label = change.view, change.view.ref.argument
+    obj = guards.check_set(view, needs_members=False)
+    if not view.members:
+        raise RefusedError(f"{label} has no members that could admit others: start them with kubectl scale")
+    _check_software(change.groups.recognise(view), view, wanted)
+    if rollout := open_rollout(view):
+        raise RefusedError(f"a rollout of {label} is not complete ({rollout}): finish or undo it first")
+    if dying := list(view.dying_claims(ordinals(obj))):
+        raise RefusedError(*dying)
+    for autoscaler in change.writer.list(AUTOSCALERS, view.namespace):
+        target = field_at(autoscaler, "spec", "scaleTargetRef")
+        if (target.get("kind"), target.get("name")) == ("StatefulSet", view.name):
+            raise RefusedError(f"hpa/{name_of(autoscaler)} scales {label}, and would undo the change: remove it first")
+    if not wanted.committed and "replicas" in (guards.applied_fields(obj) or {"replicas"}):
+        how = "add --committed, and commit each number of replicas when this command asks you to, not before"
+        guards.check_committed(view, obj, with_spec(obj, replicas=wanted.next_size)["spec"], how)
+
+
+def _check_software(application: Application, view: SetView, wanted: steps.Change) -> None:
+    """Raise RefusedError unless its entry says how members join and leave."""
+    software, label = application.software, view.ref.argument
+    if status_section(software).scaling is not None and software.leadership != "separate":
+        return
+    size = wanted.next_size if software.members.remove_first else wanted.replicas
+    scale = kubectl("scale", label, n=view.namespace).followed_by(f"--replicas={size}")
+    if not software.known:
+        what = (
+            f"the software of {label} is unknown, and so is whether its members vote, or each have a part of the data"
+        )
+        raise RefusedError(what, f"If its manual allows it: {scale}")
+    if wanted.grows:
+        raise RefusedError(f"quorate cannot add a member to {software.name}", f"If its manual allows it: {scale}")
+    lines = [f"quorate cannot remove a member from {software.name}"]
+    if application.are_separate_servers or application.rules.replication_factor or application.rules.shards:
+        lines.append("Each member has only a part of the data, so scaling down may lose some.")
+    if software.members.remove_first:
+        last = pod_name(view.name, max(view.members))
+        raise RefusedError(*lines, f"For {last}, first {software.members.remove_first}. Then: {scale}")
+    raise RefusedError(*lines, f"If its manual allows it: {scale}")
+
+
+def _check_group(change: LiveChange, turn: steps.Turn) -> None:
+    view, status = turn.view, turn.status
+    # Lag alone passes with time.
+    is_lagging = any(m.is_behind for m in status.members) and not (status.problems or status.unknowns)
+    if reason := turn.obstacle():
+        raise RefusedError(reason)
+    if (objections := dict.fromkeys(turn.objections())) and not (is_lagging and turn.leader):
+        see = f"See {quorate('status', view.ref.argument, n=view.namespace)}"
+        raise RefusedError(f"{view.ref.argument} cannot be scaled safely now:", *objections, see)
+    if turn.change.grows:
+        return _check_joins(turn, turn.section)
+    assert turn.leader and turn.leader.pod and change.groups.members
+    left = sum(not m.member.arbiter and m.name not in _leaving(turn) for m in status.members)
+    variables = turn.variables() | {"remaining": left}
+    if refusal := change.groups.members.act(status.application.software, "check", turn.leader.pod, variables):
+        raise RefusedError(f"{view.ref.argument} cannot be scaled to {turn.change.replicas}: {refusal}")
+
+
+def _leaving(turn: steps.Turn) -> list[str]:
+    return list(turn.view.members.values())[turn.change.replicas :]
+
+
+def _check_joins(turn: steps.Turn, section: Scaling) -> None:
+    """Raise RefusedError if a new pod would not join with these settings. It might form a group of its own."""
+    view, application = turn.view, turn.status.application
+    software, configuration = application.software, application.recognised.configuration
+    own_way = software.members.removes_itself_if
+    if section.add and own_way and re.search(own_way, f"{configuration.pre_stop} {configuration.images}"):
+        raise RefusedError(f"the scripts of {view.ref.argument} manage its members: scale it up as its chart says")
+    names = [member.name for member in turn.status.members]
+    for ordinal in range(turn.ordinal, turn.ordinal + turn.change.replicas - turn.change.size):
+        names.append(pod_name(view.name, ordinal))
+        variables = {"others": names[:-1], "target": {"pod": names[-1]}}
+        reason = rendered_for(software, section.cannot_join, view.pods[min(view.members)], variables)
+        if not reason and section.joins_if and not application.recognised.found(section.joins_if):
+            reason = "nothing in its configuration tells it to"
+        if reason:
+            raise RefusedError(f"{names[-1]} would not join the group: {sanitize(reason)}", section.to_join)
+
+
+def _notes_on_result(turn: steps.Turn) -> Iterator[str]:
+    view, change, application = turn.view, turn.change, turn.status.application
+    assert view.obj is not None
+    own = turn.status.application.workloads[0] if len(application.workloads) == 1 else None
+    if change.replicas == 1:
+        yield "with one member there is no failover" + ", and no second copy of the data" * application.holds_data
+    elif application.software.failover.votes == "majority" and own and change.replicas % 2 == 0:
+        spare = change.replicas - majority(change.replicas)
+        yield (
+            f"a majority of {change.replicas} is {majority(change.replicas)}, so the group can lose "
+            f"{plural(spare, 'member') if spare else 'no member'}, as with {change.replicas - 1}: prefer an odd number"
+        )
+    if change.grows:
+        return
+    for budget in view.budgets_of(view.obj["spec"]["template"]):
+        if isinstance(least := budget["spec"].get("minAvailable"), int) and least >= change.replicas:
+            yield f"pdb/{name_of(budget)} has minAvailable: {least}, and may then block every drain"
+    for member in (m for m in turn.status.members if m.name in _leaving(turn)):
+        if turn.leader and (listed := member.listed_by(turn.leader)) and listed.synchronous:
+            yield f"{member.name} is a synchronous standby: when it stops, commits wait until it is replaced"
+    yield from filter(None, [turn.section.note])
+
+
+def _notes_on_commands(turn: steps.Turn) -> Iterator[str]:
+    """Yield what runs in the pods for the first member. A new one has no ID yet."""
+    assert turn.leader is not None
+    voter = next((m for m in turn.others if m.state and m.state.votes), turn.leader)
+    where: dict[ScalingStep, Obj | None] = {"remove": turn.leader.pod, "forget": voter.pod}
+    for step, pod in ({"add": turn.leader.pod} if turn.change.grows else where).items():
+        action, software = getattr(turn.section, step), turn.status.application.software
+        if action and "simulation" not in turn.status.sources:
+            if not (lines := commands_for(software, action, pod or {}, turn.section.limit, turn.variables())):
+                continue
+            yield "\n".join((f"to {step} {turn.name}, this runs:", *lines))
