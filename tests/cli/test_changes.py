@@ -50,7 +50,7 @@ def test_the_plan_is_what_happened_in_a_copy(run: Run) -> None:
     assert code == 0, err
     assert document["state"] == "planned"
     assert document["plan"]["restarted"] == []
-    assert "the data volumes grow from 1Gi to 2Gi, and cannot be shrunk again" in document["notes"]
+    assert "the data volumes grow from 1Gi to 2Gi, and cannot be shrunk again without a copy" in document["notes"]
     assert [s["action"] for s in document["plan"]["steps"] if "PVC" in s["action"]][:3] == [
         f"expand PVC data-db-{n} to 2Gi" for n in (2, 1, 0)
     ]
@@ -75,7 +75,7 @@ def test_what_fails_in_the_copy_is_refused(cluster: Cluster, run: Run) -> None:
 @pytest.mark.parametrize(
     ("words", "answer"),
     [
-        (["resize", "sts/db", "--storage", "500Mi"], "volumes cannot shrink"),
+        (["resize", "sts/db", "--storage", "500Mi", "--claims-only"], "volumes cannot shrink"),
         (["resize", "sts/db", "--storage", "log=5Gi"], "has no volumeClaimTemplate log; it has data"),
         (["resize", "sts/db", "--set", "replicas=5"], "patch statefulset db -n shop"),
         (

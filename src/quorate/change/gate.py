@@ -7,9 +7,12 @@ from quorate.change.group_view import GroupView
 from quorate.change.machine import Stop, SwitchOver, Wait
 from quorate.change.switchover import candidates, member_of, obstacle, section_of, successors, why_not_in_sync
 from quorate.change.view import SetView
+from quorate.kube import Obj
+from quorate.kube.budgets import refusal
 from quorate.kube.clock import SECOND, Duration
+from quorate.kube.objects import name_of
 from quorate.kube.pod import available_at, is_ready
-from quorate.model.command import quorate
+from quorate.model.command import get, quorate
 from quorate.model.status.group import ELSEWHERE, GroupStatus, MemberStatus
 
 DNS_SECONDS = 35
@@ -166,6 +169,15 @@ class Gate:
 
     def _wait(self, until: str, *objections: Objection) -> Wait:
         return Wait(until, self.within, self.way_on(objections), detail=objections[0].text)
+
+
+def until_budget_allows(view: SetView, pod: Obj, within: Duration) -> Wait | None:
+    """Kubernetes' own rollouts ignore PDBs. A pod that is not ready counts in none."""
+    budget = next((name_of(b) for b in view.budgets if refusal([pod], [b])), "")
+    if not budget:
+        return None
+    hint = f"see {get('poddisruptionbudget', budget, n=view.namespace)}; to restart the pod anyway, add --ignore-pdbs"
+    return Wait(f"until pdb/{budget} allows the restart of {name_of(pod)}", within, hint)
 
 
 def can_switch_over(leader: MemberStatus) -> bool:

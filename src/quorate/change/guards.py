@@ -1,6 +1,6 @@
 """Preconditions of a change. Each refusal says what to do instead."""
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from quorate.change.gate import UNSUPPORTED_VERSION
@@ -101,22 +101,28 @@ def _members(view: SetView, obj: Obj) -> Iterator[str]:
             yield f"{name} {state}: {quorate('diagnose', target, n=view.namespace)}"
 
 
-def choose_sizes(view: SetView, obj: Obj, wanted: list[str]) -> dict[str, str]:
-    """Return the size by claim template for "200Gi" or "data=200Gi". Raises RefusedError."""
+def by_template(view: SetView, obj: Obj, option: str, wanted: Sequence[str]) -> dict[str, str]:
+    """Return the values of an option by claim template, for "200Gi" or "data=200Gi". Raises RefusedError."""
     templates = template_names(obj)
     out = {}
     for text in wanted:
-        name, _, size = text.rpartition("=")
+        name, _, value = text.rpartition("=")
         if not templates:
             raise RefusedError(f"{view.ref.argument} has no volumeClaimTemplates")
         if not name and len(templates) > 1:
             raise RefusedError(
                 f"{view.ref.argument} has several volumeClaimTemplates ({', '.join(templates)}); name one: "
-                f"--storage {templates[0]}={size}"
+                f"{option} {templates[0]}={value}"
             )
         if name and name not in templates:
             raise RefusedError(f"{view.ref.argument} has no volumeClaimTemplate {name}; it has {', '.join(templates)}")
-        out[name or templates[0]] = canonical(size)  # as the server writes it back
+        out[name or templates[0]] = value
+    return out
+
+
+def choose_sizes(view: SetView, obj: Obj, wanted: Sequence[str], *, claims_only: bool = False) -> dict[str, str]:
+    """Return the size by claim template, as the server writes it back. Raises RefusedError."""
+    out = {name: canonical(size) for name, size in by_template(view, obj, "--storage", wanted).items()}
     for ordinal in ordinals(obj):
         for template, size in out.items():
             claim = view.claim(template, ordinal)
@@ -126,10 +132,10 @@ def choose_sizes(view: SetView, obj: Obj, wanted: list[str]) -> dict[str, str]:
                     f"PVC {name} is still expanding to {requested_storage(claim)}: wait for it, or see its events "
                     f"({describe('pvc', name, n=view.namespace)})"
                 )
-            if claim is not None and compare(requested_storage(claim), size) > 0:
+            if claims_only and claim is not None and compare(requested_storage(claim), size) > 0:
                 raise RefusedError(
-                    f"PVC {name_of(claim)} already has {requested_storage(claim)}, and volumes cannot shrink: for "
-                    "smaller ones, replicate the data to new pods"
+                    f"PVC {name_of(claim)} already has {requested_storage(claim)}, and volumes cannot shrink: "
+                    "without --claims-only the data is copied to smaller ones"
                 )
     return out
 
@@ -140,7 +146,7 @@ def notes_on_sizes(view: SetView, obj: Obj, sizes: dict[str, str]) -> Iterator[s
         claims = (view.claim(template, ordinal) for ordinal in ordinals(obj))
         present = (requested_storage(claim) for claim in claims if claim is not None)
         if smaller := list(dict.fromkeys(old for old in present if compare(old, size) < 0)):
-            yield f"the {template} volumes grow from {' and '.join(smaller)} to {size}, and cannot be shrunk again"
+            yield f"the {template} volumes grow from {' and '.join(smaller)} to {size}, and cannot be shrunk again without a copy"
 
 
 def choose_volumes(view: SetView, obj: Obj, wanted: Sequence[tuple[str, str, str]]) -> list[Obj]:
@@ -256,12 +262,15 @@ def check_classes(writer: ClusterWriter, fields: dict[str, str]) -> None:
             raise RefusedError(f"StorageClass {value} not found ({kubectl('get', 'storageclasses')})")
 
 
-def notes_on_fields(view: SetView, fields: dict[str, str]) -> Iterator[str]:
+def notes_on_fields(view: SetView, fields: Mapping[str, str]) -> Iterator[str]:
     """Yield what another StorageClass means for the existing PVCs, and another serviceName for the pods' DNS names."""
     for name, value in fields.items():
         claims = (view.claim(name.removesuffix(CLASS), i) for i in view.members if name.endswith(CLASS))
         if others := [name_of(c) for c in claims if c is not None and storage_class_name(c) != value]:
-            yield f"only new PVCs get StorageClass {value}: no data is moved, and {', '.join(others)} keep their class"
+            yield (
+                f"only new PVCs get StorageClass {value}: no data is moved, and {', '.join(others)} keep their class. "
+                "--storage-class moves them"
+            )
     if new := fields.get("serviceName"):
         assert view.obj is not None
         old, member = view.obj["spec"].get("serviceName"), pod_name(view.name, 0)

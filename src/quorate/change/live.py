@@ -20,6 +20,7 @@ from quorate.errors import UsageError
 from quorate.inputs.given import Input
 from quorate.inputs.simulation import simulated_members
 from quorate.kube import Obj
+from quorate.kube.claims import STORAGE_CLASSES
 from quorate.kube.objects import uid_of
 from quorate.kube.stateful_sets import ordinals
 from quorate.kube.times import human_duration
@@ -28,7 +29,9 @@ from quorate.model.command import Command, get
 from quorate.model.fix import ObjectRef
 from quorate.model.redaction import sanitize
 from quorate.model.target import TargetError
+from quorate.model.wording import join_words, some
 from quorate.report.output import progress
+from quorate.simulator.nodes.csi.driver import DRIVERS
 from quorate.simulator.world import World
 from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.cluster.writer import live_writer
@@ -116,12 +119,14 @@ class LiveChange:
         judge: Judge = lambda _: "",
         new: Sequence[Obj] = (),
         must_work: bool = False,
+        overrules: bool = False,
         group: GroupView | None = None,
     ) -> int:
         """Simulate the change, show the plan, ask, and do it. Returns the exit code.
 
         new         the workloads that will be written
         must_work   whether `yes` does not cover a change that is in progress and fails in the simulation
+        overrules   whether a new change goes on although it fails in the simulation
         group       as it is now
         """
         view, printer, planned = self.view, self.printer, None
@@ -145,8 +150,8 @@ class LiveChange:
                     failure = f"the simulation failed: {rehearsal.result.reason}"
                     if self.unread:
                         raise UsageError(f"the result is unknown: the input lacks {self.unread}, and {failure}")
-                    if view.record is None:
-                        return self.end("refused", failure)
+                    if view.record is None and not overrules:
+                        return self.end("refused", failure, self._doubts(rehearsal.result))
                     if yes and must_work:
                         anyway = "To continue anyway, run it without --yes and confirm."
                         return self.end("refused", f"{failure}\n{anyway}", (), self.next_commands)
@@ -163,6 +168,18 @@ class LiveChange:
         return self._perform(
             partial(begin_and_run, begin=begin, judge=judge, planned=planned, groups=self.groups), notes, restarts
         )
+
+    def _doubts(self, stop: Stop) -> list[str]:
+        """Return a note on what the simulation cannot know, unless the API server has refused a write."""
+        if stop.is_refusal:
+            return []
+        classes = self.writer.list_if_allowed(STORAGE_CLASSES, "")
+        real = sorted({one["provisioner"] for one in classes} - DRIVERS)
+        storage = [f"the {'provisioner' if len(real) == 1 else 'provisioners'} {some(real)}"] * bool(real)
+        unknown = join_words([*storage, "node autoscalers", "operators", "admission webhooks"])
+        return [
+            f"the simulated cluster does not model {unknown}. If one of them makes the difference, add --ignore-simulation"
+        ]
 
     def _perform(
         self, run: Callable[..., Done | Stop], notes: tuple[str, ...], restarts: tuple[str, ...] | None

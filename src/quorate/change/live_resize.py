@@ -1,16 +1,21 @@
 """`quorate resize`: start a change, or show, resume or abort the one in progress."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import asdict, dataclass, field, replace
 from functools import partial
+from typing import Any
 
-from quorate.change import guards
+from quorate.change import guards, move_guards
 from quorate.change import resize as machine
 from quorate.change.first_answers import FirstAnswers, MemberOptions, check_group
+from quorate.change.group_view import GroupView
 from quorate.change.live import LiveChange
 from quorate.change.machine import Act, Do, RefusedError, Stop, SwitchOver, Wait, WhichNodes
+from quorate.change.move import RSYNC, Move
 from quorate.change.resize import check_drains, with_changes
 from quorate.errors import UsageError
+from quorate.kube import Obj
+from quorate.report.output import progress
 
 
 @dataclass(frozen=True)
@@ -18,6 +23,7 @@ class ResizeOptions(MemberOptions):
     """The options of the command.
 
     storage   sizes, each with or without "TEMPLATE=" before it
+    storage_class, zone   likewise classes, and zones with or without "POD="
     fields    new values of immutable fields of the spec
     volumes   (name, size, mount path) of further volumes
     """
@@ -25,11 +31,27 @@ class ResizeOptions(MemberOptions):
     storage: Sequence[str] = ()
     fields: dict[str, str] = field(default_factory=dict)
     volumes: Sequence[tuple[str, str, str]] = ()
+    storage_class: Sequence[str] = ()
+    zone: Sequence[str] = ()
+    method: str = RSYNC
+    copy_image: str | None = None
+    discard_writes: bool = False
+    keep_moved: bool = False
     claims_only: bool = False
+    ignore_pdbs: bool = False
+    ignore_simulation: bool = False
     committed: bool = False
     ignore_cordons: bool = False
     yes: bool = False
     dry_run: bool = False
+
+    @property
+    def of_move(self) -> dict[str, Any]:
+        """The fields of the Move that were given, and may change while it is in progress."""
+        given = {"image": self.copy_image, "discards": self.discard_writes, "keeps": self.keep_moved}
+        return {name: value for name, value in given.items() if value} | (
+            {"budgets": False} if self.ignore_pdbs else {}
+        )
 
 
 def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
@@ -39,15 +61,22 @@ def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
         return _act(change, verb, options)
     if view.record is not None:
         return change.refuse_second()
-    if not (options.storage or fields or options.volumes):
-        raise UsageError("nothing to change: pass --storage SIZE, --field FIELD=VALUE or --add-claim")
+    of_volumes = bool(options.storage or options.storage_class or options.zone)
+    if not (of_volumes or fields or options.volumes):
+        raise UsageError(
+            "nothing to change: pass --storage SIZE, --storage-class CLASS, --zone ZONE, --field FIELD=VALUE or --add-claim"
+        )
     try:
         otherwise = "if a full disk keeps it down, add --claims-only" if options.storage else ""
-        obj = guards.check_set(
-            view, needs_members=not claims_only, otherwise=otherwise, of_volumes=bool(options.storage)
-        )
-        sizes = guards.choose_sizes(view, obj, list(options.storage))
-        fields = guards.choose_fields(view, obj, fields)
+        obj = guards.check_set(view, needs_members=not claims_only, otherwise=otherwise, of_volumes=of_volumes)
+        sizes = guards.choose_sizes(view, obj, options.storage, claims_only=claims_only)
+        classes = guards.by_template(view, obj, "--storage-class", options.storage_class)
+        unmoved = guards.choose_fields(view, obj, fields)
+        fields = unmoved | {template + machine.CLASS: name for template, name in classes.items()}
+        nodes = change.writer.list_if_allowed("nodes", "")
+        zones = move_guards.choose_zones(view, options.zone, nodes)
+        move = Move(classes, sizes, zones, options.method, **options.of_move)
+        moves = bool(move.pending(view))
         guards.check_classes(change.writer, fields)
         added = guards.choose_volumes(view, obj, options.volumes) if options.volumes else []
         if not claims_only:
@@ -55,18 +84,20 @@ def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
                 how = "commit these fields there first, then add --committed"
                 guards.check_committed(view, obj, with_changes(obj, sizes, fields, added)["spec"], how)
             guards.check_repository(view, obj)
-        if not (added or machine.is_needed(view, sizes, fields, claims_only)):
+        if not (added or moves or machine.is_needed(view, sizes, fields, claims_only)):
             return change.end("unneeded", f"{view.ref.argument} already has these values: nothing to change")
         if not claims_only and not options.ignore_cordons:
-            check_drains(view, change.writer.list_if_allowed("nodes", ""))
-        first = change.ask_first(options) if added else FirstAnswers()
+            check_drains(view, nodes)
+        first = change.ask_first(options) if added or moves else FirstAnswers()
         check_group(view, first.group, options.ignore_problem)
+        of_move, about_move = _plan_move(change, move, first.group, nodes) if moves else ({}, [])
     except RefusedError as error:
         return change.end("refused", str(error))
     notes = (
+        *about_move,
         *guards.notes_on_sizes(view, obj, sizes),
-        *guards.notes_on_fields(view, fields),
-        *guards.notes_on_driver(view, obj, sizes),
+        *guards.notes_on_fields(view, unmoved),
+        *guards.notes_on_driver(view, obj, {} if moves else sizes),
         *guards.notes_on_owner(obj),
         *first.notes_for(dry_run=options.dry_run),
     )
@@ -76,10 +107,26 @@ def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
         fields=fields,
         claims_only=claims_only,
         added=added,
+        move=of_move,
         drains=not options.ignore_cordons,
         **first.fields,
     )
-    return change.start(begin, notes, yes=options.yes, dry_run=options.dry_run, group=first.group)
+    return change.start(
+        begin, notes, yes=options.yes, dry_run=options.dry_run, overrules=options.ignore_simulation, group=first.group
+    )
+
+
+def _plan_move(change: LiveChange, move: Move, group: GroupView, nodes: Sequence[Obj]) -> tuple[Obj, list[str]]:
+    """Return what the record stores of a move, and the notes for its plan. Raises RefusedError."""
+    view, moved = change.view, move_guards.read_moved(change.writer, change.view, move)
+    if change.given.is_live:
+        with progress() as report:
+            report("measuring the data")
+            moved = move_guards.measure(change.cluster, change.groups.members if group.status else None, moved)
+    is_redundant = bool(group.status and group.status.can_lose)
+    move = replace(move, is_redundant=is_redundant, snapshot_class=move_guards.snapshot_class(change.writer, moved))
+    move_guards.check_move(view, move, moved, group)
+    return asdict(move), [*move_guards.notes_on_move(view, move, moved, nodes)]
 
 
 def _act(change: LiveChange, verb: str, options: ResizeOptions) -> int:
@@ -87,16 +134,13 @@ def _act(change: LiveChange, verb: str, options: ResizeOptions) -> int:
     if (exit_code := change.unless_in_progress()) is not None:
         return exit_code
     view = change.view
-    if verb == "abort":
-        return change.start(machine.abort, (), yes=options.yes, dry_run=options.dry_run)
-    if verb == "resume":
+    if verb in ("abort", "resume"):
         recorded = machine.settings_of(view)
         first = change.ask_first(options, recorded) if recorded else FirstAnswers()
         settings = {**first.fields, **({"drains": False} if options.ignore_cordons else {})}
-        begin, notes = (
-            partial(machine.go_on, **settings) if settings else None,
-            first.notes_for(dry_run=options.dry_run),
-        )
+        settings |= {"aborting": True} if verb == "abort" else {}
+        begin = partial(machine.go_on, of_move=options.of_move, **settings) if settings or options.of_move else None
+        notes = first.notes_for(dry_run=options.dry_run)
         return change.start(begin, notes, yes=options.yes, dry_run=options.dry_run, group=first.group)
     return show_status(change)
 

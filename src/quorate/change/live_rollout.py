@@ -44,6 +44,7 @@ class RolloutOptions(MemberOptions):
     check_command: str = ""
     leader: str | None = None
     ignore_pdbs: bool = False
+    ignore_simulation: bool = False
     committed: bool = False
     yes: bool = False
     dry_run: bool = False
@@ -99,7 +100,14 @@ def run_rollout(change: LiveChange, verb: str, options: RolloutOptions) -> int:
     )
     begin = partial(machine.begin, template=template, plan=plan, down=view.down)
     return change.start(
-        begin, notes, yes=options.yes, dry_run=options.dry_run, judge=judge, new=[new], group=first.group
+        begin,
+        notes,
+        yes=options.yes,
+        dry_run=options.dry_run,
+        judge=judge,
+        new=[new],
+        overrules=options.ignore_simulation,
+        group=first.group,
     )
 
 

@@ -60,11 +60,13 @@ class Stop:
 
     wanted    the user asked for this pause
     crashed   (pod, container) whose log may tell more
+    is_refusal   a request has failed
     """
 
     reason: str
     wanted: bool = False
     crashed: tuple[str, str] | None = None
+    is_refusal: bool = field(default=False, compare=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -191,6 +193,7 @@ class Machine:
     abort      the write after which `decide` rolls back
     describe   what the running change is about, in words
     hold       the next step, if any, that makes the StatefulSet safe to leave unattended
+    unheld     what it means if that fails, with {} for the StatefulSet
     """
 
     kind: str
@@ -198,6 +201,7 @@ class Machine:
     abort: Begin
     describe: Callable[[SetView], str]
     hold: Callable[[SetView], Decision | None] | None = None
+    unheld: str = ""
     command: str = ""
     """The name of its command, if that is not `kind`."""
 

@@ -1,15 +1,15 @@
-"""Expand the volumes of a StatefulSet, or change another immutable field.
+"""Change the volumes of a StatefulSet, or another immutable field.
 
-The PVCs are expanded one at a time, the highest ordinal first. Then the StatefulSet is deleted with --cascade=orphan and
-recreated with the new fields; it adopts the running pods.
+The members are moved to new volumes (move.py), or their PVCs are expanded, one at a time and the highest ordinal first.
+Then the StatefulSet is deleted with --cascade=orphan and recreated with the new fields; it adopts the running pods.
 """
 
-from collections.abc import Collection, Iterator, Sequence
-from dataclasses import asdict, dataclass, replace
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import asdict, dataclass, field, replace
 from functools import partial
 from typing import Any
 
-from quorate.change import record
+from quorate.change import move, record
 from quorate.change.first_answers import Recorded
 from quorate.change.gate import Gate
 from quorate.change.group_view import GroupView
@@ -26,6 +26,7 @@ from quorate.change.machine import (
     WhichNodes,
     until_all,
 )
+from quorate.change.rebind import HELD
 from quorate.change.run import MANAGER
 from quorate.change.view import SetView, open_rollout, revision_of
 from quorate.kube import Obj
@@ -36,6 +37,7 @@ from quorate.kube.names import SERVER_FIELDS
 from quorate.kube.objects import (
     conditions_of,
     field_at,
+    finalizers_of,
     find_condition,
     is_controlled_by,
     name_of,
@@ -264,6 +266,7 @@ class Change:
     queries        whether the members are queried before a pod is restarted
     switchover     whether a leader hands over before its restart
     ignored        the ids of the problems that do not hold a restart back
+    move           the fields of a move.Move, if members get new volumes
     """
 
     sizes: dict[str, str]
@@ -281,6 +284,7 @@ class Change:
     queries: bool = False
     switchover: bool = True
     ignored: Sequence[str] = ()
+    move: Obj = field(default_factory=dict)
 
     @property
     def wanted(self) -> Obj:
@@ -323,19 +327,22 @@ def describe(view: SetView) -> str:
 
 def abort(view: SetView) -> Do:
     """Return the write after which the same machine rolls back as far as possible. Raises DamagedRecordError."""
-    change = _change(view)
-    return record.update(view, "record that the change is aborted", {**asdict(change), "aborting": True})
+    return go_on(view, aborting=True)
 
 
 def settings_of(view: SetView) -> Recorded | None:
     """Return `queries` and `switchover` of the change in progress, if it has pods to restart. Raises DamagedRecordError."""
     change = _change(view)
-    return Recorded(change.queries, change.switchover) if change.added and not view.is_missing else None
+    return (
+        Recorded(change.queries, change.switchover) if (change.added or change.move) and not view.is_missing else None
+    )
 
 
-def go_on(view: SetView, **settings: Any) -> Do:
-    """Return the write after which the change continues with these fields of the Change. Raises DamagedRecordError."""
-    return record.update(view, "record how the change continues", asdict(_change(view)) | settings)
+def go_on(view: SetView, of_move: Mapping[str, Any] = {}, **settings: Any) -> Do:
+    """Return the write after which the change continues with these fields of its Move and the Change. Raises DamagedRecordError."""
+    change = _change(view)
+    content = asdict(replace(change, move=change.move and {**change.move, **of_move})) | settings
+    return record.update(view, "record how the change continues", content)
 
 
 def decide(view: SetView) -> Decision:
@@ -353,6 +360,8 @@ def decide(view: SetView) -> Decision:
     if meta["uid"] != change.uid and meta["generation"] == 1 and len(ordinals(obj)) < members:
         # Another client was faster, with a manifest that leaves the number to an autoscaler: that means one.
         return Do.patch(f"scale {label} back to {members} replicas", obj, {"spec": {"replicas": members}}, urgent=True)
+    if change.move and (moving := move.decide(view)) is not None:
+        return moving
     growing = None if change.aborting else _grow(view, obj, change)
     if growing is None and change.claims_only and not change.aborting:
         end = Done(
@@ -372,6 +381,7 @@ def _without_record(view: SetView) -> Decision:
         return Done("the change has ended")
     change, obj = _change(replace(view, record=view.former)), view.obj
     is_held = any(obj["spec"].get(f) != value for f, value in _settings(change).items())
+    is_held = is_held or any(HELD in finalizers_of(pod) for pod in view.pods.values())
     has_fields = change.claims_only or has_same_immutable_fields(obj, change.wanted)
     is_complete = has_fields and (change.aborting or _grow(view, obj, change) is None)
     return record.after_removal(view, is_held=is_held, is_complete=is_complete)
@@ -497,18 +507,21 @@ def _finish(view: SetView, obj: Obj, change: Change) -> Decision:
 
 
 def _result(view: SetView, change: Change) -> Done:
+    notes = tuple(move.notes_on_result(view, is_aborted=change.aborting))
     if not change.aborting:
-        return Done(
-            f"{view.ref.argument} has {_new_fields(change)}", (*_small(view, change), *_afterwards(view, change))
-        )
+        notes = (*notes, *_small(view, change), *_afterwards(view, change))
+        return Done(f"{view.ref.argument} has {_new_fields(change)}", notes)
     grown = [
         n
         for n, c in view.claims.items()
         for t, s in change.sizes.items()
         if n.startswith(f"{t}-{view.name}-") and compare(requested_storage(c), s) >= 0
+        if not change.move
+        or any(name_of(old) == t and compare(requested_storage(old), s) < 0 for old in claim_templates(change.manifest))
     ]
     stay = verb(grown, "stays")
-    notes = (f"{', '.join(sorted(grown))} {stay} larger ({_sizes(change)}): volumes cannot shrink",) if grown else ()
+    if grown:
+        notes = (*notes, f"{', '.join(sorted(grown))} {stay} larger ({_sizes(change)}): volumes cannot shrink")
     if waiting := [n for n in sorted(grown) if is_growing(view.claims[n])]:
         lowered = "since Kubernetes 1.34 you can lower the request, but it must stay above the current capacity"
         notes = (*notes, f"the volume of {', '.join(waiting)} is not expanded yet: {lowered}")
@@ -522,7 +535,9 @@ def _result(view: SetView, change: Change) -> Done:
 
 def _afterwards(view: SetView, change: Change) -> Iterator[str]:
     """Yield what is different for the user once the StatefulSet has its new fields."""
-    yield f"update the manifest of {view.ref.argument} too ({_new_fields(change)}): the API server will reject the old one"
+    if not has_same_immutable_fields(change.manifest, change.wanted):
+        fields = _new_fields(replace(change, move={}))
+        yield f"update the manifest of {view.ref.argument} too ({fields}): the API server will reject the old one"
     yield "after the last step the change can no longer be aborted"
 
 
@@ -546,6 +561,7 @@ def _small(view: SetView, change: Change) -> tuple[str, ...]:
 
 def _new_fields(change: Change) -> str:
     parts = (_sizes(change), *(f"{f} {v}" for f, v in change.fields.items()), *map(_volume, change.added))
+    parts = (*parts, *(f"{pod} in zone {zone}" for pod, zone in field_at(change.move, "zones").items()))
     return "its old fields" if change.aborting else ", ".join(filter(None, parts))
 
 
@@ -585,4 +601,6 @@ def _change(view: SetView) -> Change:
     return change
 
 
-MACHINE = Machine("resize", decide, abort, describe)
+MACHINE = Machine(
+    "resize", decide, abort, describe, move.hold, unheld="a pod of {} may stay stopped until you resume or abort"
+)

@@ -10,15 +10,14 @@ from typing import Any
 
 from quorate.change import record
 from quorate.change.crashes import crash_of
-from quorate.change.gate import Gate
+from quorate.change.gate import Gate, until_budget_allows
 from quorate.change.group_view import GroupView
 from quorate.change.leadership import NO_LEADER, goes_last
 from quorate.change.machine import Act, Ask, Check, Decision, Do, Done, Machine, Stop, SwitchOver, Wait, until_all
 from quorate.change.view import SetView, revision_of, why_down
 from quorate.kube import Obj
-from quorate.kube.budgets import refusal
 from quorate.kube.clock import HOUR, SECOND
-from quorate.kube.objects import name_of, status_of, uid_of, with_spec
+from quorate.kube.objects import status_of, uid_of, with_spec
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.stateful_sets import (
     FROZEN,
@@ -30,7 +29,6 @@ from quorate.kube.stateful_sets import (
     pod_name,
 )
 from quorate.kube.times import human_duration
-from quorate.model.command import get
 from quorate.model.fix import Patch
 from quorate.model.upgrades.versions import version_steps
 from quorate.model.wording import verb
@@ -207,7 +205,7 @@ def update_next(
         unverified = _judge(view, view.obj, change, updated, is_last=True)
         step = unverified.then(group) if isinstance(unverified, Ask) else unverified or step
     # A PDB that selects the leader by its label allows the restart only after the switchover.
-    if step := step or _until_budget_allows(view, plan, following):
+    if step := step or (until_budget_allows(view, view.pods[following], gate.within) if plan.budgets else None):
         return hold(view) or step
     reached = sorted({*change.reached, *updated, following})
     partition = partition_for(view.obj, change, {*updated, following})
@@ -268,17 +266,6 @@ def partition_for(obj: Obj, change: Change, new: Collection[int]) -> int:
 def _open(view: SetView, members: list[int]) -> Do:
     summary = f"switch to OnDelete, so that {pod_names(view, members)} is recreated with the new template"
     return replace(patch(view, summary, strategy={"type": "OnDelete"}), urgent=True)
-
-
-def _until_budget_allows(view: SetView, plan: Plan, ordinal: int) -> Wait | None:
-    """Kubernetes' own rollouts ignore PDBs. A pod that is not ready counts in none."""
-    pod = view.pods[ordinal]
-    budget = next((name_of(b) for b in view.budgets if plan.budgets and refusal([pod], [b])), "")
-    if not budget:
-        return None
-    hint = f"see {get('poddisruptionbudget', budget, n=view.namespace)}; to restart the pod anyway, add --ignore-pdbs"
-    until = f"until pdb/{budget} allows the restart of {name_of(pod)}"
-    return Wait(until, plan.deadline * SECOND, hint)
 
 
 # Rollback. The partition is raised first: from then on a deleted pod comes back with the old template.
@@ -593,4 +580,11 @@ def _planned(change: Change, fields: Mapping[str, Any]) -> Change:
     return replace(change, plan={**change.plan, **fields})
 
 
-MACHINE = Machine("rollout", decide, abort, describe, hold)
+MACHINE = Machine(
+    "rollout",
+    decide,
+    abort,
+    describe,
+    hold,
+    unheld="the partition of {} could not be restored, so deleted pods may be recreated with the new template",
+)

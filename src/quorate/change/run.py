@@ -185,7 +185,7 @@ class _Run:
             except RequestError as error:
                 self.answer.forget()  # The retries may take minutes.
                 if self._gives_up(error):
-                    return Stop(str(error))
+                    return Stop(str(error), is_refusal=True)
                 has_failed = True
 
     def _step(self) -> Done | Stop | None:

@@ -31,6 +31,7 @@ from quorate.kube.objects import field_at, labels_of, name_of, uid_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.stateful_sets import PODS, parse_pod_name
 from quorate.kube.versions import DEFAULT, Kubernetes
+from quorate.kube.volume_snapshots import SNAPSHOTS
 from quorate.model.evidence import ListRequest
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
 from quorate.model.leaders import has_leading_label
@@ -144,6 +145,9 @@ class CopyWriter(ClusterWriter):
         return list(self.world.reader.list(resource, namespace or None))
 
     def send(self, do: Patch | Delete | Evict | Create, uid: str, version: str, dry_run: bool) -> Obj:
+        if isinstance(do, Create) and do.ref.resource == SNAPSHOTS and self.world.resource_of(do.obj) is None:
+            self.world.serve_volume_snapshots()
+            self.world.settle()
         if isinstance(do, Create):
             do = Create(do.ref, simulated(do.ref.resource, do.obj))
         return super().send(do, uid, version, dry_run)
@@ -247,7 +251,7 @@ def rehearse_change(
     for hint, target in {**targets, view.diagnose_hint(): Target("StatefulSet", name, namespace)}.items():
         if hint in reason:
             reason = reason.replace(hint, _causes(world, target))
-    return replace(done, result=Stop(reason))
+    return replace(done, result=replace(done.result, reason=reason))
 
 
 def causes_of(cluster: ClusterClient, pod: ObjectRef) -> str:
@@ -282,7 +286,7 @@ def rehearse(
     try:
         result = act(writer, view, events.append)
     except RequestError as error:
-        result = Stop(str(error))
+        result = Stop(str(error), is_refusal=True)
     left = read_view(writer, namespace, name).members
     removed = tuple(pod for i, pod in view.members.items() if left and i not in left)
     away, restarted = max(0, members.away - len(removed)), tuple(members.restarted)
@@ -305,10 +309,10 @@ def begin_and_run(
     try:
         result = run(machine.decide, writer, view.namespace, view.name, show, judge, planned, groups=groups)
     except KeyboardInterrupt:
-        if failure := hold(writer, view, machine):
+        if failure := hold(writer, view, machine, show):
             raise KeyboardInterrupt(failure) from None
         raise
-    if isinstance(result, Stop) and (failure := hold(writer, view, machine)):
+    if isinstance(result, Stop) and (failure := hold(writer, view, machine, show)):
         return replace(result, reason=f"{result.reason}\n{failure}")
     return result
 
@@ -331,21 +335,18 @@ def send_first(writer: ClusterWriter, view: SetView, begin: Begin) -> Do:
             return first
 
 
-def hold(writer: ClusterWriter, view: SetView, machine: Machine) -> str:
+def hold(writer: ClusterWriter, view: SetView, machine: Machine, show: Show = lambda _: None) -> str:
     """Make the StatefulSet safe to leave unattended. Returns why that failed; "" on success."""
     needed = machine.hold
     if needed is None:
         return ""
     try:
-        held = run(lambda seen: needed(seen) or Done("held"), writer, view.namespace, view.name, lambda _: None)
+        held = run(lambda seen: needed(seen) or Done("held"), writer, view.namespace, view.name, show)
     except KeyboardInterrupt:
         held = Stop("interrupted again")
     if isinstance(held, Done):
         return ""
-    return (
-        f"Warning: the partition of {view.ref.argument} could not be restored, so deleted pods may be recreated with "
-        f"the new template: {held.reason}"
-    )
+    return f"Warning: {machine.unheld.format(view.ref.argument)}: {held.reason}"
 
 
 def copy_of(cluster: ClusterClient, namespace: str, new: Sequence[Obj] = (), version: str = "") -> World:

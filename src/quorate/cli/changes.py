@@ -22,6 +22,9 @@ exec_option = click.option(
     default=None,
     help="Query the members through pods/exec and port-forwards; by default, if that works.",
 )
+ignore_simulation = flag(
+    "--ignore-simulation", help="Go on although the simulation fails, e.g. for a provisioner that it does not model."
+)
 member_options = combined(
     exec_option,
     flag("--no-switchover", help="Restart the leader without moving the leadership first."),

@@ -35,7 +35,7 @@ GROUPS = {
     },
     "Change live workloads, simulated first": {
         "rollout": "Update a StatefulSet one pod at a time, with rollback.",
-        "resize": "Expand the volumes of a StatefulSet without a restart.",
+        "resize": "Expand, shrink or move the volumes of a StatefulSet.",
         "claims": "Find unused PVCs, back them up, and test restores.",
     },
     "More": {

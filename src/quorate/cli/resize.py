@@ -1,4 +1,4 @@
-"""quorate resize: expand the volumes of a StatefulSet, or change another immutable field."""
+"""quorate resize: expand, shrink or move the volumes of a StatefulSet, or change another immutable field."""
 
 import re
 from collections.abc import Sequence
@@ -6,10 +6,10 @@ from typing import Any
 
 import click
 
-from quorate.cli.changes import EXIT_CODES, WithVerbs, change_options, example, member_options
+from quorate.cli.changes import EXIT_CODES, WithVerbs, change_options, example, ignore_simulation, member_options
 from quorate.cli.inputs import input_options
 from quorate.cli.options import kubernetes_option, output_option, silence_options, silencer_for
-from quorate.cli.parsing import Parsed, flag, is_positive_quantity, pair, refuse_if, repeatable
+from quorate.cli.parsing import OneOf, Parsed, combined, flag, is_positive_quantity, option, pair, refuse_if, repeatable
 from quorate.inputs.given import Input
 
 EPILOG = f"""\
@@ -17,17 +17,28 @@ Examples:
   quorate resize sts/db --storage 200Gi
   quorate resize sts/kafka --storage data=1Ti --storage log=50Gi
   quorate resize sts/db --storage 200Gi --claims-only
+  quorate resize sts/db --storage-class fast
+  quorate resize sts/db --zone db-2=eu-west-1c
   quorate resize sts/db --field podManagementPolicy=Parallel
   quorate resize sts/db --add-claim wal=10Gi:/var/lib/wal
   quorate resize sts/etcd --replicas 3
   quorate resize resume sts/db
 
-Only --add-claim restarts pods. The change is simulated first, and nothing is changed until you confirm the plan. With manifests
-or a dump as input, it is only simulated.
+Volumes grow without a restart. For another class, a smaller size or another zone, the data is copied to new volumes, one member
+at a time and the leader last; the old volumes are kept. The change is simulated first, and nothing is changed until you confirm
+the plan. With manifests or a dump as input, it is only simulated.
 
 {EXIT_CODES}
 """
 ignore_cordons = flag("--ignore-cordons", help="Continue although pods run on cordoned nodes.")
+move_options = combined(
+    option(
+        "--copy-image",
+        metavar="IMAGE",
+        help="The image of the copy Jobs, with sh and rsync; by default instrumentisto/rsync-ssh.",
+    ),
+    flag("--ignore-pdbs", help="Stop a member for its copy even if a PodDisruptionBudget allows no disruption."),
+)
 
 
 class Resize(WithVerbs):
@@ -56,11 +67,20 @@ def _volume(text: str) -> tuple[str, str, str]:
 @repeatable(
     "--storage", type=Parsed("[TEMPLATE=]SIZE", _size), help="New size of the volumes of a volumeClaimTemplate."
 )
+@repeatable("--storage-class", metavar="[TEMPLATE=]CLASS", help="Move the data to volumes of this StorageClass.")
+@repeatable("--zone", metavar="[POD=]ZONE", help="Move all members, or one, to volumes in this zone.")
+@option(
+    "--method",
+    type=OneOf("method", "rsync", "clone", "snapshot", "rebuild"),
+    default="rsync",
+    help="How new volumes are filled: by rsync, from a CSI clone or snapshot before rsync, or by the software's replication.",
+)
+@move_options
 @flag("--claims-only", help="Expand only the existing PVCs. Works while a full disk keeps a pod down.")
 @repeatable(
     "--field",
     type=pair("FIELD=VALUE", "podManagementPolicy=Parallel"),
-    help="Change podManagementPolicy, serviceName or [TEMPLATE.]storageClassName.",
+    help="Change podManagementPolicy, serviceName or [TEMPLATE.]storageClassName for new PVCs.",
 )
 @repeatable(
     "--add-claim",
@@ -78,13 +98,14 @@ def _volume(text: str) -> tuple[str, str, str]:
 @ignore_cordons
 @member_options
 @silence_options
+@ignore_simulation
 @kubernetes_option
 @change_options()
 def resize(field: Sequence[tuple[str, str]], **options: Any) -> int:
-    """Expand the volumes of a StatefulSet, or change an immutable field, without restarting pods."""
+    """Expand or shrink the volumes of a StatefulSet, move them to another class or zone, or change an immutable field."""
     refuse_if(
-        options["claims_only"] and (options["volumes"] or field),
-        "--claims-only leaves the StatefulSet unchanged: it cannot be used with --add-claim or --field",
+        options["claims_only"] and (options["volumes"] or options["storage_class"] or options["zone"] or field),
+        "--claims-only leaves the StatefulSet unchanged: it cannot be used with --add-claim, --field, --storage-class or --zone",
     )
     refuse_if(
         options["replicas"] and any((field, options["storage"], options["volumes"], options["claims_only"])),
@@ -103,6 +124,7 @@ def status(**options: Any) -> int:
 
 @resize.command(epilog=example("resize", "resume"))
 @ignore_cordons
+@move_options
 @member_options
 @silence_options
 @change_options()
@@ -112,10 +134,14 @@ def resume(**options: Any) -> int:
 
 
 @resize.command(epilog=example("resize", "abort"))
+@flag("--keep-moved", help="Leave the members that have moved on their new volumes.")
+@flag("--discard-writes", help="Give a moved member that is not ready its old volume, without what was written since.")
+@move_options
+@member_options
 @silence_options
 @change_options()
 def abort(**options: Any) -> int:
-    """Restore the old fields. Expanded PVCs keep their size."""
+    """Restore the old fields, and copy moved members back. Expanded PVCs keep their size."""
     return _run("abort", **options)
 
 

@@ -4,7 +4,15 @@ from typing import Any
 
 import click
 
-from quorate.cli.changes import EXIT_CODES, WithVerbs, change_options, example, exec_option, member_options
+from quorate.cli.changes import (
+    EXIT_CODES,
+    WithVerbs,
+    change_options,
+    example,
+    exec_option,
+    ignore_simulation,
+    member_options,
+)
 from quorate.cli.inputs import input_options
 from quorate.cli.options import kubernetes_option, output_option, prometheus_option, silence_options, silencer_for
 from quorate.cli.parsing import DURATION, PATH, POSITIVE, combined, flag, option, refuse_if, repeatable
@@ -49,6 +57,7 @@ update_options = combined(
 @update_options
 @flag("--committed", help="Wait for Argo CD, Flux or a similar tool to apply the template.")
 @silence_options
+@ignore_simulation
 @kubernetes_option
 @change_options()
 def rollout(given: Input, **options: Any) -> int:

@@ -10,8 +10,9 @@ import orjson
 from quorate.kube import Obj, api_resources
 from quorate.kube.claims import with_annotations
 from quorate.kube.errors import StatusError
+from quorate.kube.objects import without
 from quorate.kube.times import without_null_times
-from quorate.kube.volume_snapshots import CONTENTS
+from quorate.kube.volume_snapshots import CONTENTS, SNAPSHOTS, source_claim
 from quorate.model.evidence import Evidence, without_empty_spec
 from quorate.model.references import referenced_objects
 from quorate.simulator.apiserver.store import Store
@@ -87,6 +88,8 @@ def simulated(resource: str, obj: Obj) -> Obj:
     if resource == "nodes" and REGISTRY_DOWN in (obj["metadata"].get("annotations") or {}):
         # The copy does not know which images the nodes have, so every image can be pulled there.
         return with_annotations(obj, {REGISTRY_DOWN: ""})
+    if resource == SNAPSHOTS and source_claim(obj):  # The simulated driver has a default class.
+        return {**obj, "spec": without(obj["spec"], "volumeSnapshotClassName")}
     if resource == CONTENTS:
         return {**obj, "spec": {**obj["spec"], "driver": DRIVER}}
     if resource == "pods" and obj["spec"].get("restartPolicy") == "Never":

@@ -416,6 +416,8 @@ class Storage(Section):
     """Seconds of writes that a killed member loses from its own disk."""
     saved_if: Pattern = ""
     """Settings with which it loses none."""
+    rebuilds: bool = False
+    """A replica that starts on an empty volume gets all data from the leader by itself, and cannot lead before it has it."""
     second_server: Literal["refuses", "writes", ""] = ""
     """A second server on the data of a running one `refuses` to start, or `writes` too, and data is lost."""
     host_data_unless: Pattern = ""

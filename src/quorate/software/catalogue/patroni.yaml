@@ -39,6 +39,7 @@ members:
   ignores-stop-if: ^StatefulSet \S+ of postgres\b
   grows: true
 storage:
+  rebuilds: true
   initial:
   - names: [PATRONI_SCOPE, SCOPE]
     effect: splits

@@ -53,6 +53,7 @@ members:
   starts-in-order: true
   grows: true
 storage:
+  rebuilds: true
   in-memory-if: (?:^\s*|--)save["']?\s+(?:["']{2}|--|$)
   cache-if: maxmemory-policy["']?[= ]+["']?allkeys-
   unsaved: 300
