@@ -172,7 +172,8 @@ def software_row(one: entry.Software) -> tuple[str, ...]:
 def status_rows() -> Iterator[tuple[str, ...]]:
     for _, one in sorted(entry.catalogue().items()):
         if (section := status_section(one)).queries:
-            has = ("yes" if part else "no" for part in (section.switchover, section.metrics.get("role")))
+            scales = section.scaling and one.leadership != "separate"
+            has = ("yes" if part else "no" for part in (section.switchover, scales, section.metrics.get("role")))
             base = entry.catalogue().get(one.status.like)
             tried = ", ".join(one.status.tried) or (f"see {base.name}, whose queries it uses" if base else "not tried")
             yield text(one.name), section.unit, *has, text(tried)
@@ -194,7 +195,7 @@ def software() -> Blocks:
         "## Status queries",
         "What [`quorate status`](../guides/status.md) can ask, and the programs it was tried with.",
     )
-    yield table("Software | Lag in | Switchover | Prometheus | Tried with", status_rows())
+    yield table("Software | Lag in | Switchover | Scaling | Prometheus | Tried with", status_rows())
     yield from ("## Operators", "Each is described at this version. Another version may behave differently.")
     kinds: dict[tuple[str, str], list[str]] = {}
     for operator in operator_entry.operators().values():

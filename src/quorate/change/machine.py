@@ -148,11 +148,15 @@ class Act:
 
 @dataclass(frozen=True, slots=True)
 class Ask:
-    """Ask how the group is; `then` takes the answer. For `queries` and `template` see GroupReader.read."""
+    """Ask how the group is; `then` takes the answer. For `queries` and `template` see GroupReader.read.
+
+    is_single_use   the next step gets an answer of its own, however soon it follows
+    """
 
     then: Callable[[GroupView], Do | Wait | Check | SwitchOver | Act | Stop]
     queries: bool
     template: Obj | None = None
+    is_single_use: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -203,6 +203,8 @@ class _Run:
             if not self.answer.is_valid(self.view, decision):
                 self.answer.renew(self.view, decision)
                 return None  # Meanwhile a pod may have failed, or the change may have been paused.
+            if decision.is_single_use:
+                self.answer.forget()
             decision = decision.then(self.answer.group)
         if isinstance(decision, Act):
             return self._act(decision)

@@ -94,7 +94,7 @@ def _volume(text: str) -> tuple[str, str, str]:
     metavar="N",
     help="New number of members. They join or leave one at a time.",
 )
-@flag("--committed", help="The change is already in the repository that Argo CD or Flux applies.")
+@flag("--committed", help="Argo CD or Flux applies the change. Commit it first; with --replicas, when asked.")
 @ignore_cordons
 @member_options
 @silence_options
@@ -108,7 +108,8 @@ def resize(field: Sequence[tuple[str, str]], **options: Any) -> int:
         "--claims-only leaves the StatefulSet unchanged: it cannot be used with --add-claim, --field, --storage-class or --zone",
     )
     refuse_if(
-        options["replicas"] and any((field, options["storage"], options["volumes"], options["claims_only"])),
+        options["replicas"]
+        and (field or any(options[name] for name in ("storage", "storage_class", "zone", "volumes", "claims_only"))),
         "--replicas cannot be combined with another change: make one after the other",
     )
     return _run("", fields={name.removeprefix("spec."): value for name, value in field}, **options)

@@ -61,6 +61,10 @@ class PassiveApplication(SimulatedApplication):
         if self.spec.restart_is_manual:
             self._started_by_hand = {self._process(pod) for pod in pods.values()}
 
+    def member_pods(self) -> dict[str, Obj]:
+        """Without a pod that is still stopping after a scale-down."""
+        return {name: pod for name, pod in super().member_pods().items() if name in self.members}
+
     def stop(self) -> None:
         self.world.store.unsubscribe(self.on_change)
         if self._timer is not None:

@@ -33,15 +33,16 @@ def run_scale(change: LiveChange, verb: str, replicas: int, options: ResizeOptio
     change.machine, view = steps.MACHINE, change.view
     if options.exec is False or options.no_switchover:
         raise UsageError("scaling needs the members' answers and a switchover: leave out --no-exec and --no-switchover")
-    start = partial(change.start, yes=options.yes, dry_run=options.dry_run)
+    start = partial(change.start, yes=options.yes, dry_run=options.dry_run, overrules=options.ignore_simulation)
     if verb == "status":
         return show_status(change)
     if not verb and view.record is not None:
         return change.refuse_second()
     first = change.ask_first(options) if view.obj is not None else FirstAnswers()
     if verb:
-        resume = partial(steps.go_on, ignored=list(options.ignore_problem)) if options.ignore_problem else None
-        return start(steps.abort if verb == "abort" else resume, (), group=first.group)
+        fields = {"ignored": list(options.ignore_problem)} if options.ignore_problem else {}
+        resume = partial(steps.go_on, **fields) if fields else None
+        return start(partial(steps.abort, **fields) if verb == "abort" else resume, (), group=first.group)
     size = len(view.members)
     if size == replicas:
         status = first.group.status

@@ -20,10 +20,11 @@ from quorate.change.run import MANAGER
 from quorate.change.switchover import member_of, variables_of, why_not_in_sync
 from quorate.change.view import SetView
 from quorate.kube import Obj
-from quorate.kube.claims import volume_name
+from quorate.kube.claims import annotation, volume_name
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.kube.objects import field_at, is_terminating, name_of, without
 from quorate.kube.stateful_sets import ordinals, pod_name, template_names
+from quorate.model.claim_usage import KEPT
 from quorate.model.command import describe, quorate
 from quorate.model.replication import majority
 from quorate.model.status.calls import status_section
@@ -86,9 +87,10 @@ def go_on(view: SetView, **fields: Any) -> Do:
     return record.update(view, f"record {content}", content)
 
 
-def abort(view: SetView) -> Do:
+def abort(view: SetView, **fields: Any) -> Do:
     change = change_of(view)
-    return go_on(view, aborting=True, **({"step": UNDO, "size": change.next_size} if change.step == ADD else {}))
+    undo = {"step": UNDO, "size": change.next_size} if change.step == ADD else {}
+    return go_on(view, aborting=True, **undo, **fields)
 
 
 def decide(view: SetView) -> Decision:
@@ -113,7 +115,7 @@ def decide(view: SetView) -> Decision:
                 return Stop("the simulated members do not become healthy")
             return Turn(view, change, group, found).next_step()
 
-        return Ask(then, queries=True)
+        return Ask(then, queries=True, is_single_use=True)
 
     return Read([volume_ref(volume_name(claim)) for claim in _claims(view, _ordinal(view, change))], ask)
 
@@ -204,8 +206,9 @@ class Turn:
 
     @property
     def peers(self) -> Sequence[Peer]:
-        """The members as the leader lists them; empty if that is unknown."""
-        return (self.leader and self.leader.state and self.leader.state.members) or ()
+        """The members as the leader lists them; empty if that is unknown. Without a leader the shortest list counts."""
+        listing = [self.leader] if self.leader else self.status.members
+        return min((m.state.members for m in listing if m.state and m.state.members), key=len, default=())
 
     @property
     def listed(self) -> Peer | None:
@@ -276,7 +279,8 @@ class Turn:
         view, change = self.view, self.change
         is_member = self.listed is not None if self.section.remove else not self.is_scaled
         if is_member and change.aborting and change.step == REMOVE and not self.is_scaled:
-            return go_on(view, step="", names=[])
+            marked = (volume for volume in self.volumes.values() if annotation(volume, KEPT))
+            return set_policy(next(marked, None), "Retain") or go_on(view, step="", names=[])
         if step := self._until_healthy() or (self._hand_over() if is_member else None):
             return step
         if self.section.remove and self.listed:

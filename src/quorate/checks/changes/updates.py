@@ -16,8 +16,10 @@ from quorate.drills.errors import RehearsalError
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.kube.objects import field_at
+from quorate.model.command import quorate
 from quorate.model.finding import Finding, Observed, Proof, Severity, Simulated
 from quorate.model.fix import Fix
+from quorate.model.status.calls import status_section
 from quorate.model.upgrades.pruning import RETENTION
 from quorate.model.upgrades.versions import version_steps
 from quorate.model.wording import join_words
@@ -273,6 +275,8 @@ def _scaled_down(pair: Pair, pods: list[str], deletes: bool) -> tuple[Severity, 
     configuration, pattern = old.recognised.configuration, members.removes_itself_if
     by_itself = bool(pattern and re.search(pattern, f"{configuration.pre_stop} {configuration.images}"))
     remove = f"remove one member at a time, and first {members.remove_first or 'take it out of the group'}"
+    if status_section(application.software).scaling:
+        remove += f"; {quorate('resize', old.ref.argument, n=old.namespace).followed_by('--replicas', str(pair.new.replicas))} does that"
     if not (by_itself or application.are_enough_without(pods)):
         # Where the configuration lists the members, a new one may shrink the group.
         is_listed = not members.remove_first and comparison_of(pair.new.scope.evidence).touched(old, pair.new)[1:]
