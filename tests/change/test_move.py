@@ -146,7 +146,8 @@ def test_a_user_who_removes_the_finalizer_after_any_write_loses_no_data() -> Non
         written = disks.written["data-db-0"]
         disks.world.run_for(MINUTE)
         if isinstance(result := go_on(disks.world, resize.MACHINE), Done):
-            check_ended(disks, FAST)
+            assert (disks.faults, view(disks.world).unready([0])) == ([], [])
+            assert volumes_of(disks) != before
             continue
         stops += 1
         assert f"Its data is in pv/{before['data-db-0']}" in result.reason
@@ -247,9 +248,12 @@ def test_writes_are_only_discarded_on_request() -> None:
 
 def test_an_abort_can_leave_the_moved_members() -> None:
     disks = settled()
-    result = run_until(disks, moving(), "start copying the data of db-0", lambda: send(disks.world, aborting(keeps=True)))
+    result = run_until(
+        disks, moving(), "start copying the data of db-0", lambda: send(disks.world, aborting(keeps=True))
+    )
     assert "aborting" in result.reason
     assert "on their new volumes: db-1" in go_on(disks.world, resize.MACHINE).notes
+    disks.world.run_for(MINUTE)
     classes = [claim["spec"]["storageClassName"] for _, claim in sorted(view(disks.world).claims.items())]
     assert (classes, disks.faults) == (["standard", FAST], [])
 
@@ -306,7 +310,11 @@ def test_the_next_member_waits_until_this_one_has_caught_up() -> None:
 
 
 def test_a_leader_is_never_rebuilt() -> None:
-    group = Group()
-    result = group.run(moving(method="rebuild", settings={"queries": True, "switchover": False}), resize.MACHINE)
-    assert result.reason.startswith("db-1 may be the leader, which must not start on an empty volume")
-    assert story_of(group) == ["stop db-2", "stop db-0"]
+    group = Group(leaders=["db-2"])
+    begin = moving(
+        "standard", method="rebuild", zones={"db-2": "zone-a"}, settings={"queries": True, "switchover": False}
+    )
+    assert group.run(begin, resize.MACHINE).reason.startswith(
+        "db-2 may be the leader, which must not start on an empty"
+    )
+    assert story_of(group) == []

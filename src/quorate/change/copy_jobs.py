@@ -38,7 +38,7 @@ from quorate.simulator.nodes.csi.driver import FAULT
 
 IMAGE = "instrumentisto/rsync-ssh:alpine3.23-r3"
 """Any image with sh and rsync 3.1.3 or newer will do."""
-OF_SET, PURPOSE = "quorate.dev/copy-of", "quorate.dev/purpose"
+OF_SET, PURPOSE = "quorate.dev/statefulset", "quorate.dev/purpose"
 """The label with the name of the StatefulSet, and the annotation with the copy for which a Job was made."""
 PORT = 8873
 FULL = 0.9

@@ -30,6 +30,7 @@ from quorate.change.rebind import (
 from quorate.change.view import SetView, open_rollout, why_down
 from quorate.kube import Obj
 from quorate.kube.claims import (
+    annotation,
     capacity,
     is_fully_bound,
     reclaim_policy,
@@ -39,12 +40,24 @@ from quorate.kube.claims import (
 )
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.kube.names import ZONE
-from quorate.kube.objects import field_at, is_terminating, labels_of, name_of, non_empty, uid_of, with_spec, without
+from quorate.kube.objects import (
+    annotations_of,
+    field_at,
+    is_terminating,
+    labels_of,
+    name_of,
+    non_empty,
+    uid_of,
+    with_metadata,
+    with_spec,
+    without,
+)
 from quorate.kube.pod import node_of
 from quorate.kube.quantity import compare, value
 from quorate.kube.selectors import node_selector_matches
 from quorate.kube.stateful_sets import min_ready_seconds, pod_name, template_names
 from quorate.kube.volume_snapshots import GROUP, KIND, SNAPSHOTS
+from quorate.model.claim_usage import COPY_OF
 from quorate.model.command import get, quorate
 from quorate.model.events import created_at
 from quorate.model.fix import Create, ObjectRef
@@ -130,6 +143,8 @@ class Move:
         of_class = () if name == storage_class_name(claim) else ("volumeAttributesClassName",)
         size = {"requests": {"storage": self.sizes.get(template) or requested_storage(claim)}}
         spec = without(manifest["spec"], "volumeName", *of_class)
+        origin = {COPY_OF: annotation(claim, COPY_OF) or volume_name(claim)} if self.method != REBUILD else {}
+        manifest = with_metadata(manifest, annotations=without(annotations_of(manifest), COPY_OF) | origin)
         return {**manifest, "spec": {**spec, "storageClassName": name, "resources": size}}
 
 

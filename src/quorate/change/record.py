@@ -6,6 +6,7 @@ also locks out a second change.
 
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import cache
 from typing import TypeVar, get_origin, get_type_hints
 
 import orjson
@@ -66,6 +67,7 @@ def parse(change: type[C], record: Obj, part: Obj | None = None) -> C:
         ) from None
 
 
+@cache
 def _types_of(change: type) -> dict[str, type]:
     """Return the types that the fields of a dataclass have in JSON."""
     types = {name: get_origin(hint) or hint for name, hint in get_type_hints(change).items()}

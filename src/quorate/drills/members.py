@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 
 from quorate.kube import Obj
 from quorate.kube.caches import by_identity
-from quorate.kube.claims import affinity_expressions
+from quorate.kube.claims import affinity_expressions, annotation, volume_name
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.objects import annotations_of, controller_of, field_at, has_condition, labels_of, name_of, uid_of
@@ -12,6 +12,7 @@ from quorate.kube.pod import container_statuses, is_terminating, phase
 from quorate.kube.selectors import node_selector_matches
 from quorate.kube.times import parse_time
 from quorate.model.application import Application
+from quorate.model.claim_usage import COPY_OF
 from quorate.model.storage.directories import keeps_data
 from quorate.model.workload import Workload, claims_of
 from quorate.simulator.nodes.simulated.annotations import BUSY, DOWN, FROZEN, HUNG, NETWORK
@@ -262,7 +263,7 @@ class Members:
 
         def volume_of_claim(name: str) -> str:
             claim = self.world.reader.get("persistentvolumeclaims", namespace, name)
-            return str((claim or {}).get("spec", {}).get("volumeName") or "")
+            return (annotation(claim, COPY_OF) or volume_name(claim)) if claim else ""
 
         is_kept = (self.workload_of_pod(pod) or self.workload).has_volumes
         volume = data_identity(pod, volume_of_claim) if is_kept else uid_of(pod)

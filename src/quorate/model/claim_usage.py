@@ -24,6 +24,8 @@ VELERO = ("podvolumebackups.velero.io", "datauploads.velero.io")
 """Velero's backups of single volumes. Their label velero.io/pvc-uid names the PVC."""
 DELETE_AFTER = "quorate.dev/delete-after"
 """Annotation on a PVC: the time until which it is kept."""
+COPY_OF = "quorate.dev/copy-of"
+"""Annotation of a PVC whose data was moved: the first volume that had it."""
 KEPT = "quorate.dev/kept"
 """Annotation on a PV that a change has replaced and set to Retain: why it is kept."""
 CONTROLLERS = "kube-controller-manager"
