@@ -164,7 +164,7 @@ def decide(view: SetView) -> Decision | None:
 
 
 def hold(view: SetView) -> Decision | None:
-    """Return the next step towards leaving no member stopped: on its old volume, unless the new one is complete."""
+    """Return the next step towards leaving no member stopped: on its old volume, unless its PVC is already deleted."""
     if view.record is None or not field_at(record.load(view.record), "move", "turn"):
         return None
     return _Moving.of(view).reading(_Turning.hold)
@@ -341,7 +341,7 @@ class _Turning:
         return self._copy()
 
     def hold(self) -> Decision:
-        step = self._swap() if self.turn.phase == "swap" else self._let_go()
+        step = self._swap(is_left=True) if self.turn.phase == "swap" else self._let_go()
         return step or Done("held")
 
     def _let_go(self) -> Do | None:
@@ -487,10 +487,10 @@ class _Turning:
 
     # -- swap and start
 
-    def _swap(self) -> Decision:
+    def _swap(self, *, is_left: bool = False) -> Decision:
         view, turn, save = self.view, self.turn, self.moving.save
         is_stopped = self.pod is not None and is_held(self.pod) and uid_of(self.pod) == turn.pod
-        if self._has(turn.source) and (self.is_unwanted or not is_stopped):
+        if self._has(turn.source) and (is_left or self.is_unwanted or not is_stopped):
             return save(f"the copy of pod {turn.pod} does not count", replace(turn, phase="copy"))
         if not is_stopped and not self._has(turn.target):
             return self._recapture()
