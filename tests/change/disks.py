@@ -66,8 +66,10 @@ class Disks:
             sources = (self.volume_of(claim.removeprefix("quorate-move-")) for claim in targets)
             self.copies[uid_of(pod)] = targets, [self.data.get(source, 0) for source in sources]
         elif (is_gone or is_finished(pod)) and (copy := self.copies.pop(uid_of(pod), None)):
-            is_whole = phase(pod) == "Succeeded" and pod["spec"]["containers"][0]["env"][0].get("value") != "prepare"
-            self.data |= {self.volume_of(claim): write if is_whole else -1 for claim, write in zip(*copy, strict=True)}
+            is_complete = phase(pod) == "Succeeded" and pod["spec"]["containers"][0]["env"][0].get("value") != "prepare"
+            self.data |= {
+                self.volume_of(claim): write if is_complete else -1 for claim, write in zip(*copy, strict=True)
+            }
 
 
 def _claims(pod: Obj) -> list[str]:

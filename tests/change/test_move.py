@@ -17,6 +17,7 @@ from quorate.change.machine import Begin, Done, Stop
 from quorate.change.move import Move
 from quorate.change.rebind import HELD
 from quorate.change.trial import begin_and_run
+from quorate.diagnose.api import DiagnosisRequest, Target, diagnose_world
 from quorate.kube.claims import affinity_expressions
 from quorate.kube.clock import MINUTE
 from quorate.model.claim_usage import KEPT
@@ -318,3 +319,15 @@ def test_a_leader_is_never_rebuilt() -> None:
         "db-2 may be the leader, which must not start on an empty"
     )
     assert story_of(group) == []
+
+
+@pytest.mark.parametrize("target", [Target("StatefulSet", NAME, NAMESPACE), Target("Pod", "db-0", NAMESPACE)])
+def test_diagnose_says_who_keeps_a_pod_stopped(target: Target) -> None:
+    stopped = [
+        disks for disks in map(pickle.loads, killed_after_each_write(settled(1), moving())) if disks.most_stopped
+    ]
+    for disks in stopped[:12:3]:
+        disks.world.run_for(10 * MINUTE)
+        [diagnosis] = diagnose_world(disks.world, DiagnosisRequest(((target, None),), NAMESPACE)).diagnoses
+        assert diagnosis.first.sentence.endswith("and keeps db-0 stopped")
+        assert "quorate resize resume statefulset/db -n shop" in diagnosis.first.advice.title

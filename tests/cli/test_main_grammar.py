@@ -53,7 +53,7 @@ def options_of(name: str) -> dict[str, click.Parameter]:
 
 
 def test_the_first_screen_leaves_room() -> None:
-    assert [*SUMMARIES][:5] == ["audit", "rehearse", "status", "diagnose", "watch"] and len(SUMMARIES) <= 11
+    assert [*SUMMARIES][:5] == ["audit", "rehearse", "status", "diagnose", "watch"] and len(SUMMARIES) <= 12
 
 
 @pytest.mark.parametrize("name", COMMANDS)

@@ -136,7 +136,9 @@ class Copy:
         """Return None if this copy has succeeded. One that was made for another pod or PVC of the same name never counts."""
         copier, source = job_refs(self.view)[0], "/old"
         targets = ", ".join(uid_of(self.view.claims[new]) for _, new, _ in self.volumes.values())
-        purpose = f"{self.kind} copy of pod {uid_of(self.pod)} to {'remote' if self.is_remote else 'local'} PVC {targets}"
+        purpose = (
+            f"{self.kind} copy of pod {uid_of(self.pod)} to {'remote' if self.is_remote else 'local'} PVC {targets}"
+        )
         job = self.found.get(copier)
         if job is not None and annotations_of(job).get(PURPOSE) == purpose and not is_terminating(job):
             return None if has_condition(job, "Complete") else self._until_ended(job)

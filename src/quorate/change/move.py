@@ -71,7 +71,7 @@ PATIENCE = 10 * MINUTE
 
 
 @dataclass(frozen=True, slots=True)
-class Turn:
+class MemberMove:
     """The move of one member.
 
     source, target   by claim template: the manifest of the PVC. A target has a volumeName as soon as that is final
@@ -87,7 +87,7 @@ class Turn:
     pod: str = ""
     is_back: bool = False
 
-    def reversed(self, **fields: Any) -> "Turn":
+    def reversed(self, **fields: Any) -> "MemberMove":
         return replace(self, source=self.target, target=self.source, is_back=True, **fields)
 
 
@@ -99,7 +99,7 @@ class Move:
     zones            by pod, for those that change their zone
     is_redundant     whether the other members stay ready while one is stopped
     policies         the reclaim policies that the volumes had, by name
-    turn, moved      the Turn in progress, and those that are complete
+    turn, moved      the MemberMove in progress, and those that are complete
     discards         whether an abort may give up what a member that does not start has written to its new volume
     keeps            whether an abort leaves the moved members where they are
     """
@@ -153,26 +153,26 @@ def move_of(view: SetView) -> Move:
     assert view.record is not None
     move = record.parse(Move, view.record, record.load(view.record).get("move") or {})
     for turn in filter(None, (move.turn, *move.moved)):
-        record.parse(Turn, view.record, turn)
+        record.parse(MemberMove, view.record, turn)
     return move
 
 
 def decide(view: SetView) -> Decision | None:
     """Return the next step; None when all members have the volumes that they should have. Raises DamagedRecordError."""
     moving = _Moving.of(view)
-    return moving.reading(_Turning.decide) if moving.move.turn else moving.choose()
+    return moving.reading(_MemberMoving.decide) if moving.move.turn else moving.choose()
 
 
 def hold(view: SetView) -> Decision | None:
     """Return the next step towards leaving no member stopped: on its old volume, unless its PVC is already deleted."""
     if view.record is None or not field_at(record.load(view.record), "move", "turn"):
         return None
-    return _Moving.of(view).reading(_Turning.hold)
+    return _Moving.of(view).reading(_MemberMoving.hold)
 
 
 def notes_on_result(view: SetView, *, is_aborted: bool) -> Iterator[str]:
     """Yield what is left when the move has ended."""
-    moved = [Turn(**turn) for turn in move_of(view).moved]
+    moved = [MemberMove(**turn) for turn in move_of(view).moved]
     old = [f"pv/{volume_name(claim)}" for turn in moved for claim in turn.source.values()]
     if is_aborted and moved:
         yield f"on their new volumes: {', '.join(pod_name(view.name, turn.ordinal) for turn in moved)}"
@@ -200,7 +200,7 @@ class _Moving:
         stored = record.load(view.record)
         return cls(view, move_of(view), *(stored[key] for key in ("aborting", "queries", "switchover", "ignored")))
 
-    def save(self, summary: str, turn: Turn | None, **fields: Any) -> Do:
+    def save(self, summary: str, turn: MemberMove | None, **fields: Any) -> Do:
         assert self.view.record is not None
         move = replace(self.move, turn=asdict(turn) if turn else {}, **fields)
         return record.update(
@@ -272,12 +272,12 @@ class _Moving:
     def _begin(self, ordinal: int, method: str) -> Do:
         summary = f"{self.view.members[ordinal]} is next"
         if self.aborting:
-            earlier = next(Turn(**turn) for turn in self.move.moved if turn["ordinal"] == ordinal)
+            earlier = next(MemberMove(**turn) for turn in self.move.moved if turn["ordinal"] == ordinal)
             return self.save(f"{summary} to return", earlier.reversed(method=method, phase="copy", pod=""))
         claims = self.move.pending(self.view)[ordinal]
         source = {template: manifest_of_claim(claim) for template, claim in claims.items()}
         target = {template: self.move.target_of(template, claim) for template, claim in claims.items()}
-        return self.save(summary, Turn(ordinal, source, target, method))
+        return self.save(summary, MemberMove(ordinal, source, target, method))
 
     def _until_back(self) -> Wait | None:
         """An abort waits for a member that it has just started, but not for one that has other trouble."""
@@ -287,15 +287,15 @@ class _Moving:
         young = [i for i in view.members if i in view.pods and view.now - (created_at(view.pods[i]) or 0) < 2 * MINUTE]
         return Wait(until_all(unready, "ready")) if (unready := view.unready(young)) else None
 
-    def reading(self, then: Callable[["_Turning"], Decision]) -> Read:
+    def reading(self, then: Callable[["_MemberMoving"], Decision]) -> Read:
         """Return the request for what a turn is about."""
-        view, turn = self.view, Turn(**self.move.turn)
+        view, turn = self.view, MemberMove(**self.move.turn)
         claims = [*turn.source.values(), *turn.target.values(), *map(_staged, turn.target.values())]
         node = node_of(view.pods.get(turn.ordinal, {"spec": {}}))
         refs = [*volumes_for(view, claims), *job_refs(view), *[ObjectRef("Node", "", node)] * bool(node)]
         if turn.method == SNAPSHOT and turn.phase == "copy":
             refs += (_snapshot_ref(claim) for claim in turn.source.values())
-        return Read(refs, lambda found: then(_Turning(self, view, turn, found)))
+        return Read(refs, lambda found: then(_MemberMoving(self, view, turn, found)))
 
 
 def _staged(claim: Obj) -> Obj:
@@ -308,12 +308,12 @@ def _snapshot_ref(claim: Obj) -> ObjectRef:
 
 
 @dataclass(frozen=True)
-class _Turning:
+class _MemberMoving:
     """The turn of one member as it stands."""
 
     moving: _Moving
     view: SetView
-    turn: Turn
+    turn: MemberMove
     found: Found
 
     @property

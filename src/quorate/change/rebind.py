@@ -25,12 +25,11 @@ from quorate.kube.objects import (
     without,
 )
 from quorate.kube.pod import claim_names, grace_period, is_finished, node_of
+from quorate.kube.stateful_sets import HELD as HELD
 from quorate.model.claim_usage import KEPT
 from quorate.model.command import describe
 from quorate.model.fix import Create, ObjectRef
 
-HELD = "quorate.dev/volume-change"
-"""The finalizer of a pod that must stay stopped."""
 OF_KUBERNETES = ("pv.kubernetes.io/", "volume.kubernetes.io/", "volume.beta.kubernetes.io/", "kubectl.kubernetes.io/")
 """Annotations that describe one binding, or one manifest."""
 

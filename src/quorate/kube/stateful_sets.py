@@ -51,6 +51,8 @@ STATEFULSETS, PODS = "statefulsets.apps", "pods"
 REVISIONS = "controllerrevisions.apps"
 RECORD_PREFIX, RECORD_LABEL = "quorate-change-", "quorate.dev/change"
 """The ConfigMap that records a running change: the prefix before the StatefulSet's name, and the label with the kind."""
+HELD = "quorate.dev/volume-change"
+"""The finalizer by which a change keeps a pod stopped."""
 
 _POD = re.compile(r"(.*)-([0-9]+)\Z")
 _MAX_ORDINAL = 2**31 - 1

@@ -12,12 +12,14 @@ from quorate.diagnose.cluster.admission import webhooks_named
 from quorate.diagnose.graph import concerned_objects
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.symptoms import overdue
+from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, Budget
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.objects import field_at, finalizers_of, label_of, name_of, spec_of, status_of
 from quorate.kube.pod import grace_period, is_finished, is_terminating
 from quorate.kube.regexes import lazy_regex
+from quorate.kube.stateful_sets import HELD
 from quorate.model.command import Command, describe, get
 from quorate.model.events import REFUSED, deleted_at, instant
 from quorate.model.fix import Fix, ObjectRef, Patch, Remedy
@@ -136,7 +138,9 @@ def finalizer_stuck(case: Case) -> Hypothesis | None:
     if not held and has_waited and case.kind not in ("Pod", "PersistentVolumeClaim", "Namespace"):
         held = [case.obj] if is_terminating(case.obj) else []
     keeper = misconfigurations.finalizer_stuck(case.evidence, held[0]) if held else None
-    if keeper is None or (held[0] is case.obj and case.kind != "Pod" and keeper.finalizer in BUILT_IN and case.pods):
+    if keeper is None or (keeper.finalizer == HELD and unfinished_change(case)):
+        return None
+    if held[0] is case.obj and case.kind != "Pod" and keeper.finalizer in BUILT_IN and case.pods:
         return None
     since, what = deleted_at(held[0]), some([label_of(obj) for obj in held], 3)
     assessment = Assessment(*held).proves(

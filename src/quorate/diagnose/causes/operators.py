@@ -24,9 +24,10 @@ from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.diagnose.workload import REVISION_RESOURCES
 from quorate.kube.api_resources import resource_of
 from quorate.kube.clock import MINUTE
-from quorate.kube.objects import WORKLOADS, name_of, status_of
+from quorate.kube.objects import WORKLOADS, finalizers_of, name_of, status_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.quantity import compare
+from quorate.kube.stateful_sets import HELD
 from quorate.kube.times import human_duration
 from quorate.model.command import Command, command, get, grep, kubectl, logs
 from quorate.model.events import created_at
@@ -295,7 +296,7 @@ def _suffers(case: Case, experiment: Experiment) -> bool:
 
 @cause("A rollout or resize by Quorate is unfinished", "rollout", needs=("configmaps",))
 def change_unfinished(case: Case) -> Hypothesis | None:
-    """`quorate resize` or `quorate rollout` has begun to change the StatefulSet and has not ended: it still runs, waits, or was interrupted."""
+    """`quorate resize` or `quorate rollout` still runs, waits, or was interrupted."""
     if (change := unfinished_change(case)) is None:
         return None
     do, step = f"If nobody runs it any more, go on with it, or go back: {change.go_back}", change.go_on
@@ -312,5 +313,7 @@ def change_unfinished(case: Case) -> Hypothesis | None:
         f"{change.record} records a {change.kind} that has not ended", change.record, change.since
     )
     sentence = f"a {change.kind} of {change.label} is under way or was interrupted{age}"
+    if held := [p.name for p in case.pods if p.stage == "terminating" and HELD in finalizers_of(p.pod)]:
+        return assessment.finding(f"{sentence}, and keeps {', '.join(held)} stopped", Fix(do, (step,)))
     # Beside a problem only notices are shown.
     return assessment.finding(sentence, Fix(do, (step,)), severity="notice" if case.unhealthy_pods else "progress")
