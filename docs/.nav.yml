@@ -27,6 +27,7 @@ nav:
           - guides/drain-a-node.md
           - guides/rollout.md
           - guides/resize.md
+          - guides/move-volumes.md
           - guides/scale.md
           - guides/pvcs-and-backups.md
       - Extend and integrate:

@@ -2,15 +2,19 @@
 
 import os
 import shutil
+import socket
 import stat
 import subprocess
 import tempfile
+import time
 from collections.abc import Iterator
+from contextlib import contextmanager, nullcontext
+from functools import partial
 from pathlib import Path
 
 import pytest
 
-from quorate.change.copy_jobs import COPY
+from quorate.change.copy_jobs import COPY, SERVE
 
 pytestmark = pytest.mark.skipif(not shutil.which("rsync"), reason="rsync is not installed")
 NOBODY = 65534
@@ -21,6 +25,8 @@ class Volumes:
 
     def __init__(self, folder: Path, user: int | None) -> None:
         self.folder, self.user, self.old, self.new = folder, user, folder / "old/data", folder / "new/data"
+        self.env = {"PATH": os.environ["PATH"], "SOURCE": str(self.old.parent), "TARGET": str(self.new.parent)}
+        self.start = partial(subprocess.Popen, user=user, group=user, cwd="/", text=True)
         for path, mode in ((folder, 0o755), (self.old, 0o775), (self.new, 0o777)):
             path.mkdir(parents=True, exist_ok=True)
             path.chmod(mode)
@@ -32,8 +38,30 @@ class Volumes:
             os.chown(owned, NOBODY, NOBODY)
         return path
 
-    def copy(self, kind: str, limit: int = 0) -> subprocess.CompletedProcess[str]:
-        env = {"PATH": os.environ["PATH"], "PASS": kind, "SOURCE": str(self.old.parent), "TARGET": str(self.new.parent)}
+    @contextmanager
+    def served(self) -> Iterator[None]:
+        with socket.create_server(("127.0.0.1", 0)) as free:
+            port = free.getsockname()[1]
+        (scratch := self.folder / "scratch").mkdir()
+        scratch.chmod(0o777)
+        self.env |= {
+            "SOURCE": f"rsync://quorate@127.0.0.1:{port}/old",
+            "RSYNC_PASSWORD": "test",
+            "TMPDIR": str(scratch),
+        }
+        command = ["sh", "-c", SERVE, self.old.parent, f"--port={port}", "--address=127.0.0.1"]
+        with self.start(command, env=self.env) as daemon:
+            try:
+                while daemon.poll() is None:
+                    with socket.socket() as probe:
+                        if probe.connect_ex(("127.0.0.1", port)) == 0:
+                            break
+                    time.sleep(0.05)
+                yield
+            finally:
+                daemon.kill()
+
+    def copy(self, kind: str, limit: int = 0, **env: str) -> subprocess.CompletedProcess[str]:
         command = [
             "sh",
             "-c",
@@ -41,9 +69,10 @@ class Volumes:
             "copy",
             f"data={limit}",
         ]  # It would flush the machine's disk.
-        return subprocess.run(
-            command, env=env, user=self.user, group=self.user, cwd="/", capture_output=True, text=True
-        )
+        pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
+        with self.start(command, env={**self.env, "PASS": kind, **env}, **pipes) as copy:
+            output = copy.communicate()
+        return subprocess.CompletedProcess(command, copy.returncode, *output)
 
 
 def contents(folder: Path) -> dict[str, tuple]:
@@ -63,15 +92,31 @@ def volumes(request: pytest.FixtureRequest) -> Iterator[Volumes]:
         yield Volumes(Path(folder), request.param)
 
 
-def test_the_final_copy_is_exact(volumes: Volumes) -> None:
+@pytest.mark.parametrize("is_remote", [False, True])
+def test_the_final_copy_is_exact(volumes: Volumes, is_remote: bool) -> None:
+    with volumes.served() if is_remote else nullcontext():
+        check_exact(volumes)
+
+
+def test_the_daemon_needs_the_password(volumes: Volumes) -> None:
+    volumes.write("table", b"x")
+    with volumes.served():
+        assert "auth failed" in volumes.copy("first", RSYNC_PASSWORD="wrong").stderr
+    assert not contents(volumes.new)
+
+
+def check_exact(volumes: Volumes) -> None:
     page = volumes.write("base/page", b"a" * 8192)
     for name in ("#innodb_redo/log", ".hidden", "..dots", "with space", "gone", "base/gone", "lost+found/x"):
         volumes.write(name, name.encode())
     page.parent.chmod(0o700)
     os.link(page, volumes.old / "base/linked")
-    (volumes.old / "base/wal").symlink_to("/elsewhere/wal")
+    volumes.write("empty", b"")
+    for link in ("wal", "base/wal"):
+        (volumes.old / link).symlink_to("/elsewhere/wal")
+        if os.geteuid() == 0:
+            os.lchown(volumes.old / link, NOBODY, NOBODY)
     if os.geteuid() == 0:
-        os.lchown(volumes.old / "base/wal", NOBODY, NOBODY)
         os.chown(volumes.old / "lost+found", 0, 0)
     (volumes.old / "lost+found").chmod(0o700)
     assert volumes.copy("first").returncode == 0

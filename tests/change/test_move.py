@@ -153,7 +153,7 @@ def test_a_user_who_removes_the_finalizer_after_any_write_loses_no_data() -> Non
         stops += 1
         assert f"Its data is in pv/{before['data-db-0']}" in result.reason
         assert disks.data[before["data-db-0"]] == written
-        send(disks.world, aborting(discards=True))
+        send(disks.world, aborting(discards=["db-0"]))
         assert isinstance(go_on(disks.world, resize.MACHINE), Done)
         assert volumes_of(disks) == before
     assert 0 < stops <= 3
@@ -239,9 +239,9 @@ def test_writes_are_only_discarded_on_request() -> None:
     assert "crash-looping" in run_until(disks, moving(), "start db-0 on its new", fail).reason
     new = volumes_of(disks)
     send(world, resize.abort)
-    assert "--discard-writes" in go_on(world, resize.MACHINE).reason
+    assert "--discard-writes db-0" in go_on(world, resize.MACHINE).reason
     assert volumes_of(disks) == new
-    send(world, aborting(discards=True))
+    send(world, aborting(discards=["db-0"]))
     assert isinstance(go_on(world, resize.MACHINE), Done)
     assert (volumes_of(disks), len(disks.faults)) == (before, 1)
     check_kept(disks, new)

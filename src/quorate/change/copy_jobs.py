@@ -47,13 +47,15 @@ Pass = Literal["prepare", "first", "final"]
 """To mount the new volumes only; to copy while the member runs; to copy and compare after it has stopped."""
 
 COPY = r"""set -eu
+exact() {
+  rsync -aHSX --no-devices --inplace --numeric-ids --delete-before --exclude=/lost+found --modify-window=-1 \
+    --filter='+x user.*' --filter='-x *' --timeout=3600 --out-format='%i %n' "$@" "$to/"
+}
 copy() {
-  set -- -aHSX --no-devices --inplace --numeric-ids --delete-before --exclude=/lost+found --modify-window=-1 \
-    --filter='+x user.*' --filter='-x *' --timeout=3600 --out-format='%i %n' "$@"
-  if [ "$(id -u)" = 0 ]; then rsync "$@" "$from/" "$to/"; return; fi
-  # Other users may not change the top directory, so its entries are named.
-  rsync -di --delete --existing --ignore-existing --exclude=/lost+found "$from/" "$to/" &&
-    rsync "$@" --ignore-missing-args "$from"/* "$from"/.[!.]* "$from"/..?* "$to/"
+  if [ "$(id -u)" = 0 ]; then exact "$@" "$from/"; return; fi
+  # Other users may not change the top directory, so its entries are named. The patterns of a daemon (3.4, 3.5) skip dangling links.
+  rsync -dli --delete --max-size=0 --exclude=/lost+found "$from/" "$to/" &&
+    exact "$@" --ignore-missing-args "$from"/* "$from"/.[!.]* "$from"/..?*
 }
 for volume; do
   from=$SOURCE/${volume%=*} to=$TARGET/${volume%=*} limit=${volume#*=}
@@ -65,7 +67,7 @@ for volume; do
     final)
       copy >/dev/null
       for attempt in 1 2 3; do
-        changes=$(copy --checksum)
+        changes=$(copy --checksum && exact --dry-run "$from/")
         changes=$(echo "$changes" | grep '^[<>ch*]') || break
         [ $attempt != 3 ] || { echo "the checksums still differ: $changes" | head -3; exit 1; }
       done ;;
@@ -75,16 +77,16 @@ for volume; do
 done
 sync -f "$TARGET"/* 2>/dev/null || sync
 """
-SERVE = rf"""set -eu
+SERVE = r"""set -eu
 umask 077
-echo "quorate:$RSYNC_PASSWORD" >/tmp/users
-printf '%s\n' 'port = {PORT}' 'use chroot = no' 'munge symlinks = no' 'numeric ids = yes' 'reverse lookup = no' >/tmp/conf
-[ "$(id -u)" != 0 ] || printf '%s\n' 'uid = 0' 'gid = 0' >>/tmp/conf
-printf '%s\n' '[old]' 'path = /old' 'read only = yes' 'list = no' 'auth users = quorate' 'secrets file = /tmp/users' >>/tmp/conf
-rsync --daemon --no-detach --config=/tmp/conf --log-file=/dev/null </dev/null &
-trap 'exit 0' TERM
-wait $!
+cd "${TMPDIR:-/tmp}"
+echo "quorate:$RSYNC_PASSWORD" >users
+printf '%s\n' 'use chroot = no' 'munge symlinks = no' 'numeric ids = yes' 'reverse lookup = no' >conf
+[ "$(id -u)" != 0 ] || printf '%s\n' 'uid = 0' 'gid = 0' >>conf
+printf '%s\n' '[old]' "path = $0" 'read only = yes' 'list = no' 'auth users = quorate' "secrets file = $PWD/users" >>conf
+exec rsync --daemon --no-detach --config="$PWD/conf" --log-file=/dev/null "$@" </dev/null
 """
+"""Its arguments are the folder to serve, and options of the daemon."""
 
 
 def job_refs(view: SetView) -> tuple[ObjectRef, ObjectRef]:
@@ -170,7 +172,7 @@ class Copy:
         if job is None or annotations_of(job).get(PURPOSE) != purpose or is_terminating(job):
             probe = {"tcpSocket": {"port": PORT}, "periodSeconds": 1}
             container = {
-                "command": ["sh", "-c", SERVE.replace("$(", "$$(")],
+                "command": ["sh", "-c", SERVE.replace("$(", "$$("), "/old", f"--port={PORT}"],
                 "env": self._password,
                 "readinessProbe": probe,
             }

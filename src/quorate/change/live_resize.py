@@ -35,7 +35,7 @@ class ResizeOptions(MemberOptions):
     zone: Sequence[str] = ()
     method: str = RSYNC
     copy_image: str | None = None
-    discard_writes: bool = False
+    discard_writes: Sequence[str] = ()
     keep_moved: bool = False
     claims_only: bool = False
     ignore_pdbs: bool = False
@@ -48,7 +48,7 @@ class ResizeOptions(MemberOptions):
     @property
     def of_move(self) -> dict[str, Any]:
         """The fields of the Move that were given, and may change while it is in progress."""
-        given = {"image": self.copy_image, "discards": self.discard_writes, "keeps": self.keep_moved}
+        given = {"image": self.copy_image, "discards": list(self.discard_writes), "keeps": self.keep_moved}
         return {name: value for name, value in given.items() if value} | (
             {"budgets": False} if self.ignore_pdbs else {}
         )
@@ -134,13 +134,16 @@ def _act(change: LiveChange, verb: str, options: ResizeOptions) -> int:
     if (exit_code := change.unless_in_progress()) is not None:
         return exit_code
     view = change.view
+    if strangers := [pod for pod in options.discard_writes if pod not in view.members.values()]:
+        raise UsageError(f"--discard-writes {strangers[0]}: not a pod of {view.ref.argument}")
     if verb in ("abort", "resume"):
         recorded = machine.settings_of(view)
         first = change.ask_first(options, recorded) if recorded else FirstAnswers()
         settings = {**first.fields, **({"drains": False} if options.ignore_cordons else {})}
         settings |= {"aborting": True} if verb == "abort" else {}
         begin = partial(machine.go_on, of_move=options.of_move, **settings) if settings or options.of_move else None
-        notes = first.notes_for(dry_run=options.dry_run)
+        lost = (f"unless it is ready, {pod} loses what it has written since its move" for pod in options.discard_writes)
+        notes = (*lost, *first.notes_for(dry_run=options.dry_run))
         return change.start(begin, notes, yes=options.yes, dry_run=options.dry_run, group=first.group)
     return show_status(change)
 

@@ -100,7 +100,7 @@ class Move:
     is_redundant     whether the other members stay ready while one is stopped
     policies         the reclaim policies that the volumes had, by name
     turn, moved      the MemberMove in progress, and those that are complete
-    discards         whether an abort may give up what a member that does not start has written to its new volume
+    discards         the pods whose writes to their new volumes an abort may give up, if they are not ready
     keeps            whether an abort leaves the moved members where they are
     """
 
@@ -115,7 +115,7 @@ class Move:
     policies: dict[str, str] = field(default_factory=dict)
     turn: Obj = field(default_factory=dict)
     moved: Sequence[Obj] = ()
-    discards: bool = False
+    discards: Sequence[str] = ()
     keeps: bool = False
 
     def pending(self, view: SetView) -> dict[int, dict[str, Obj]]:
@@ -240,12 +240,12 @@ class _Moving:
         if not waiting:
             return self._until_back() if self.aborting else None
         if self.aborting and (stuck := [i for i in waiting if view.unready([i])]):
-            if self.move.discards:
-                return self._begin(stuck[0], DISCARD)
+            if given_up := [i for i in stuck if view.members[i] in self.move.discards]:
+                return self._begin(given_up[0], DISCARD)
             name = view.members[stuck[0]]
             hint = (
                 f"its data is copied back only while it works. To return to its old volume as it was when {name} was stopped, "
-                "without what was written since, abort with --discard-writes"
+                f"without what was written since, abort with --discard-writes {name}"
             )
             return Wait(until_all([name], "ready"), PATIENCE // 2, hint, detail=why_down(view.pods.get(stuck[0], {})))
         if unsettled := self.until_settled():
@@ -504,11 +504,11 @@ class _MemberMoving:
     def _recapture(self) -> Decision:
         """Someone has removed the finalizer in the middle of the swap, so the member may have started on other volumes."""
         turn, pod = self.turn, self.pod
-        if not (self.moving.move.discards and self.moving.aborting):
+        if not (self.name in self.moving.move.discards and self.moving.aborting):
             old = ", ".join(f"pv/{volume_name(claim)}" for claim in turn.source.values())
             return Stop(
                 f"another client has released {self.name} while its PVCs were replaced, so it may run on an empty volume. Its data "
-                f"is in {old}. To return there, without what it has written since, abort with --discard-writes"
+                f"is in {old}. To return there, without what it has written since, abort with --discard-writes {self.name}"
             )
         if pod is None:
             return Wait(f"until {self.name} exists", hint=self.view.diagnose_hint())

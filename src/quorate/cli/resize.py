@@ -136,7 +136,11 @@ def resume(**options: Any) -> int:
 
 @resize.command(epilog=example("resize", "abort"))
 @flag("--keep-moved", help="Leave the members that have moved on their new volumes.")
-@flag("--discard-writes", help="Give a moved member that is not ready its old volume, without what was written since.")
+@repeatable(
+    "--discard-writes",
+    metavar="POD",
+    help="Give this moved pod, which is not ready, its old volume without what was written since.",
+)
 @move_options
 @member_options
 @silence_options
