@@ -182,8 +182,8 @@ def test_sentinels_forget_a_member_when_it_is_gone_and_old_data_is_not_used() ->
 
 def test_a_commit_is_asked_for_after_the_removal_and_must_not_skip_a_member() -> None:
     group = Group(replicas=5)
-    asked = "until statefulset/db is scaled from the repository: commit `replicas: %d` now"
-    group.after = {asked % 4: lambda: patch(group, replicas=4), asked % 3: lambda: patch(group, replicas=2)}
+    prompt = "until statefulset/db is scaled from the repository: commit `replicas: %d` now"
+    group.after = {prompt % 4: lambda: patch(group, replicas=4), prompt % 3: lambda: patch(group, replicas=2)}
     result = scale(group, 2, committed=True)
     assert result == Stop("another client has scaled statefulset/db to 2: set its replicas back to 4, then resume")
     assert done(group) == ["remove db-4 from the group", "delete PVC data-db-4", "remove db-3 from the group"]

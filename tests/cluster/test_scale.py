@@ -6,8 +6,12 @@ import sys
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack, suppress
+from dataclasses import replace
+from pathlib import Path
 
 import pytest
+import yaml
+from tests.charts.rendered import HELM, ROOT
 from tests.cluster import test_status_mongodb as mongodb
 from tests.cluster.cluster import WORKLOADS, Cluster, CommandError, eventually
 from tests.cluster.systems import System
@@ -41,8 +45,8 @@ def started(cluster: Cluster, namespace: str, manifest: str, name: str) -> Syste
     return system
 
 
-def resize(system: System, *words: str, name: str = "") -> tuple[int, str]:
-    target = f"statefulset/{name or system.name}"
+def resize(system: System, *words: str) -> tuple[int, str]:
+    target = f"statefulset/{system.name}"
     command = [sys.executable, "-m", "quorate", "resize", *words, target, "-n", system.namespace, "--yes"]
     done = subprocess.run(command, capture_output=True, text=True)
     print(done.stdout, done.stderr, flush=True)
@@ -94,6 +98,42 @@ def test_etcd_grows_shrinks_and_grows_again(cluster: Cluster, namespace: str) ->
     assert len(volumes(cluster, namespace, "Released")) == 2
 
 
+@pytest.mark.skipif(HELM is None, reason="tools/helm.sh has not been run")
+def test_the_role_of_the_guide_is_enough_and_helm_goes_on(cluster: Cluster, namespace: str, tmp_path: Path) -> None:
+    manifest, system = (WORKLOADS / "etcd.yaml").read_text(), System(cluster, namespace, "etcd", "etcd")
+    (templates := tmp_path / "chart" / "templates").mkdir(parents=True)
+    (templates.parent / "Chart.yaml").write_text("{apiVersion: v2, name: etcd, version: 1.0.0}")
+
+    def upgrade(replicas: int) -> None:
+        (templates / "etcd.yaml").write_text(manifest.replace("replicas: 3", f"replicas: {replicas}"))
+        where = ("-n", namespace, "--kube-context", cluster.context)
+        subprocess.run([HELM, "upgrade", "--install", "etcd", templates.parent, *where], check=True)
+
+    cluster.need_images(manifest)
+    upgrade(3)
+    cluster.wait_for_rollout(namespace)
+    system.wait(writable=True, problems={})
+
+    rules = (
+        (ROOT / "docs/guides/scale.md").read_text().partition("# Role\n")[2].partition("```")[0].split("# ClusterRole")
+    )
+    system.kubectl("create", "serviceaccount", "scaler")
+    for kind, own in zip(("Role", "ClusterRole"), rules, strict=True):
+        role = {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": kind, "metadata": {"name": namespace}}
+        system.kubectl("create", "-f", "-", stdin=json.dumps({**role, "rules": yaml.safe_load(own)}))
+        subject = f"--serviceaccount={namespace}:scaler"
+        system.kubectl("create", f"{kind.lower()}binding", namespace, f"--{kind.lower()}={namespace}", subject)
+    config = json.loads(system.kubectl("config", "view", "--minify", "--flatten", "-o", "json"))
+    config["users"][0]["user"] = {"token": system.kubectl("create", "token", "scaler").strip()}
+    (file := tmp_path / "kubeconfig").write_text(json.dumps(config))
+    try:
+        assert resize(system, "--replicas", "2", "--kubeconfig", str(file))[0] == 0
+    finally:
+        cluster.kubectl("delete", "clusterrole,clusterrolebinding", namespace)
+    upgrade(2)
+    upgrade(0)  # With the same value it would only share the field.
+
+
 def test_sentinels_forget_who_has_left(cluster: Cluster, namespace: str) -> None:
     system = started(cluster, namespace, "redis-sentinel", "redis")
     scale(system, 5, "redis", can_lose=2)
@@ -110,6 +150,17 @@ def test_sentinels_forget_who_has_left(cluster: Cluster, namespace: str) -> None
         assert "slaves=2,sentinels=3" in system.exec(pod, "redis-cli", "-p", "26379", "info", container="sentinel")
     scale(system, 1, "redis", problems=lambda problems: set(problems) == {"no-failover"})
     scale(system, 3, "redis", can_lose=1)
+
+
+@pytest.mark.lab
+def test_separate_sentinels_with_tls_forget_a_replica_and_one_of_them(cluster: Cluster, namespace: str) -> None:
+    system = System(cluster, namespace, "valkey-watched", "valkey")
+    system.create_certificate("tls")
+    started(cluster, namespace, "valkey-watched", "valkey").wait(can_lose=1)
+    assert "done let sentinel-2 forget valkey-2" in resize(system, "--replicas", "2")[1]
+    code, output = resize(replace(system, name="sentinel"), "--replicas", "2")
+    assert (code, "done let sentinel-1 forget sentinel-2" in output) == (0, True)
+    system.wait(30, writable=True, problems={})
 
 
 @pytest.mark.lab

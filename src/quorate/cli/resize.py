@@ -55,6 +55,14 @@ def _size(text: str) -> str:
     return text
 
 
+def _replicas(text: str) -> tuple[str, int]:
+    """As in `rehearse`, the name of the StatefulSet may come first."""
+    name, _, number = text.rpartition("=")
+    if not re.fullmatch("[1-9][0-9]{0,3}", number):
+        raise ValueError("expected a number from 1 to 9999; to stop all pods, use kubectl scale")
+    return name, int(number)
+
+
 def _volume(text: str) -> tuple[str, str, str]:
     name, _, rest = text.partition("=")
     size, _, path = rest.partition(":")
@@ -89,10 +97,7 @@ def _volume(text: str) -> tuple[str, str, str]:
     help="Add a volumeClaimTemplate. Pods restart one at a time.",
 )
 @click.option(
-    "--replicas",
-    type=click.IntRange(min=1),
-    metavar="N",
-    help="New number of members. They join or leave one at a time.",
+    "--replicas", type=Parsed("[NAME=]N", _replicas), help="New number of members. They join or leave one at a time."
 )
 @flag("--committed", help="Argo CD or Flux applies the change. Commit it first; with --replicas, when asked.")
 @ignore_cordons
@@ -159,7 +164,10 @@ def _run(verb: str, given: Input, output: str, cluster_label: str | None = None,
     from quorate.change.scale.steps import KIND
 
     silencer = silencer_for(given.alertmanager, cluster_label, "quorate resize") if given.alertmanager else None
-    change, replicas = LiveChange(given, MACHINE, output, silencer), options.pop("replicas", None)
+    change, (name, replicas) = LiveChange(given, MACHINE, output, silencer), options.pop("replicas", None) or ("", 0)
+    refuse_if(
+        name not in ("", change.view.name), f"--replicas names {name}, but the target is {change.view.ref.argument}"
+    )
     if replicas or (verb and change.view.record is not None and kind_of(change.view.record) == KIND):
-        return run_scale(change, verb, replicas or 0, ResizeOptions(**options))
+        return run_scale(change, verb, replicas, ResizeOptions(**options))
     return run_resize(change, verb, ResizeOptions(**options))

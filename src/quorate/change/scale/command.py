@@ -53,11 +53,13 @@ def run_scale(change: LiveChange, verb: str, replicas: int, options: ResizeOptio
         _check_set(change, wanted)
         if first.group.status is None:
             raise RefusedError(*first.notes[:1], "without the answers of its members, no group is scaled")
-        turn = steps.Turn(view, wanted, first.group, {})
-        _check_group(change, turn)
+        pending = steps.MemberChange(view, wanted, first.group, {})
+        _check_group(change, pending)
     except (RefusedError, TemplateError) as error:
         return change.end("refused", str(error))
-    notes = FirstAnswers(notes=(*_notes_on_result(turn), *_notes_on_commands(turn))).notes_for(dry_run=options.dry_run)
+    notes = FirstAnswers(notes=(*_notes_on_result(pending), *_notes_on_commands(pending))).notes_for(
+        dry_run=options.dry_run
+    )
     return start(partial(steps.begin, change=wanted), notes, group=first.group)
 
 
@@ -103,37 +105,37 @@ def _check_software(application: Application, view: SetView, wanted: steps.Chang
     raise RefusedError(*lines, f"If its manual allows it: {scale}")
 
 
-def _check_group(change: LiveChange, turn: steps.Turn) -> None:
-    view, status = turn.view, turn.status
+def _check_group(change: LiveChange, pending: steps.MemberChange) -> None:
+    view, status = pending.view, pending.status
     # Lag alone passes with time.
     is_lagging = any(m.is_behind for m in status.members) and not (status.problems or status.unknowns)
-    if reason := turn.obstacle():
+    if reason := pending.obstacle():
         raise RefusedError(reason)
-    if (objections := dict.fromkeys(turn.objections())) and not (is_lagging and turn.leader):
+    if (objections := dict.fromkeys(pending.objections())) and not (is_lagging and pending.leader):
         see = f"See {quorate('status', view.ref.argument, n=view.namespace)}"
         raise RefusedError(f"{view.ref.argument} cannot be scaled safely now:", *objections, see)
-    if turn.change.grows:
-        return _check_joins(turn, turn.section)
-    assert turn.leader and turn.leader.pod and change.groups.members
-    left = sum(not m.member.arbiter and m.name not in _leaving(turn) for m in status.members)
-    variables = turn.variables() | {"remaining": left}
-    if refusal := change.groups.members.act(status.application.software, "check", turn.leader.pod, variables):
-        raise RefusedError(f"{view.ref.argument} cannot be scaled to {turn.change.replicas}: {refusal}")
+    if pending.change.grows:
+        return _check_joins(pending, pending.section)
+    assert pending.leader and pending.leader.pod and change.groups.members
+    left = sum(not m.member.arbiter and m.name not in _leaving(pending) for m in status.members)
+    variables = pending.variables() | {"remaining": left}
+    if refusal := change.groups.members.act(status.application.software, "check", pending.leader.pod, variables):
+        raise RefusedError(f"{view.ref.argument} cannot be scaled to {pending.change.replicas}: {refusal}")
 
 
-def _leaving(turn: steps.Turn) -> list[str]:
-    return list(turn.view.members.values())[turn.change.replicas :]
+def _leaving(pending: steps.MemberChange) -> list[str]:
+    return list(pending.view.members.values())[pending.change.replicas :]
 
 
-def _check_joins(turn: steps.Turn, section: Scaling) -> None:
+def _check_joins(pending: steps.MemberChange, section: Scaling) -> None:
     """Raise RefusedError if a new pod would not join with these settings. It might form a group of its own."""
-    view, application = turn.view, turn.status.application
+    view, application = pending.view, pending.status.application
     software, configuration = application.software, application.recognised.configuration
     own_way = software.members.removes_itself_if
     if section.add and own_way and re.search(own_way, f"{configuration.pre_stop} {configuration.images}"):
         raise RefusedError(f"the scripts of {view.ref.argument} manage its members: scale it up as its chart says")
-    names = [member.name for member in turn.status.members]
-    for ordinal in range(turn.ordinal, turn.ordinal + turn.change.replicas - turn.change.size):
+    names = [member.name for member in pending.status.members]
+    for ordinal in range(pending.ordinal, pending.ordinal + pending.change.replicas - pending.change.size):
         names.append(pod_name(view.name, ordinal))
         variables = {"others": names[:-1], "target": {"pod": names[-1]}}
         reason = rendered_for(software, section.cannot_join, view.pods[min(view.members)], variables)
@@ -143,10 +145,10 @@ def _check_joins(turn: steps.Turn, section: Scaling) -> None:
             raise RefusedError(f"{names[-1]} would not join the group: {sanitize(reason)}", section.to_join)
 
 
-def _notes_on_result(turn: steps.Turn) -> Iterator[str]:
-    view, change, application = turn.view, turn.change, turn.status.application
+def _notes_on_result(pending: steps.MemberChange) -> Iterator[str]:
+    view, change, application = pending.view, pending.change, pending.status.application
     assert view.obj is not None
-    own = turn.status.application.workloads[0] if len(application.workloads) == 1 else None
+    own = pending.status.application.workloads[0] if len(application.workloads) == 1 else None
     if change.replicas == 1:
         yield "with one member there is no failover" + ", and no second copy of the data" * application.holds_data
     elif application.software.failover.votes == "majority" and own and change.replicas % 2 == 0:
@@ -160,20 +162,20 @@ def _notes_on_result(turn: steps.Turn) -> Iterator[str]:
     for budget in view.budgets_of(view.obj["spec"]["template"]):
         if isinstance(least := budget["spec"].get("minAvailable"), int) and least >= change.replicas:
             yield f"pdb/{name_of(budget)} has minAvailable: {least}, and may then block every drain"
-    for member in (m for m in turn.status.members if m.name in _leaving(turn)):
-        if turn.leader and (listed := member.listed_by(turn.leader)) and listed.synchronous:
+    for member in (m for m in pending.status.members if m.name in _leaving(pending)):
+        if pending.leader and (listed := member.listed_by(pending.leader)) and listed.synchronous:
             yield f"{member.name} is a synchronous standby: when it stops, commits wait until it is replaced"
-    yield from filter(None, [turn.section.note])
+    yield from filter(None, [pending.section.note])
 
 
-def _notes_on_commands(turn: steps.Turn) -> Iterator[str]:
+def _notes_on_commands(pending: steps.MemberChange) -> Iterator[str]:
     """Yield what runs in the pods for the first member. A new one has no ID yet."""
-    assert turn.leader is not None
-    voter = next((m for m in turn.others if m.state and m.state.votes), turn.leader)
-    where: dict[ScalingStep, Obj | None] = {"remove": turn.leader.pod, "forget": voter.pod}
-    for step, pod in ({"add": turn.leader.pod} if turn.change.grows else where).items():
-        action, software = getattr(turn.section, step), turn.status.application.software
-        if action and "simulation" not in turn.status.sources:
-            if not (lines := commands_for(software, action, pod or {}, turn.section.limit, turn.variables())):
+    assert pending.leader is not None
+    voter = next((m for m in pending.others if m.state and m.state.votes), pending.leader)
+    where: dict[ScalingStep, Obj | None] = {"remove": pending.leader.pod, "forget": voter.pod}
+    for step, pod in ({"add": pending.leader.pod} if pending.change.grows else where).items():
+        action, software = getattr(pending.section, step), pending.status.application.software
+        if action and "simulation" not in pending.status.sources:
+            if not (lines := commands_for(software, action, pod or {}, pending.section.limit, pending.variables())):
                 continue
-            yield "\n".join((f"to {step} {turn.name}, this runs:", *lines))
+            yield "\n".join((f"to {step} {pending.name}, this runs:", *lines))

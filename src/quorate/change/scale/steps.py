@@ -47,7 +47,7 @@ class Change:
     size        their number before the step in progress
     step        ADD, REMOVE, or UNDO, the removal of a member whose addition was aborted; "" between two members
     names       those under which the group listed the member that is removed: it cannot be asked for them afterwards
-    told        the members that have forgotten it
+    reset       the members that have forgotten it
     committed   whether a GitOps tool writes `replicas`, so that this waits for it
     ignored     the ids of the problems that the user accepts
     """
@@ -57,7 +57,7 @@ class Change:
     size: int
     step: str = ""
     names: Sequence[str] = ()
-    told: Sequence[str] = ()
+    reset: Sequence[str] = ()
     committed: bool = False
     aborting: bool = False
     ignored: Sequence[str] = ()
@@ -113,7 +113,7 @@ def decide(view: SetView) -> Decision:
         def then(group: GroupView) -> Step:
             if group.status is None:
                 return Stop("the simulated members do not become healthy")
-            return Turn(view, change, group, found).next_step()
+            return MemberChange(view, change, group, found).next_step()
 
         return Ask(then, queries=True, is_single_use=True)
 
@@ -165,7 +165,7 @@ def _result(view: SetView, change: Change) -> Done:
 
 
 @dataclass(frozen=True)
-class Turn:
+class MemberChange:
     """Decides about the one member that joins or leaves. `volumes` are those of its PVCs."""
 
     view: SetView
@@ -240,15 +240,14 @@ class Turn:
     def objections(self) -> Iterator[str]:
         """Yield why the others must not gain or lose a member now. The faults of this one are no reason."""
         status, ignored = self.status, self._ignored
-        for problem in status.problems:
-            if problem.id not in (*ignored, "member-missing") and problem.pods != (self.name,):
-                yield problem.text
-        for member in self.others:
+        problems = [p for p in status.problems if p.id not in (*ignored, "member-missing") and p.pods != (self.name,)]
+        yield from (problem.text for problem in problems)
+        for member in (m for m in self.others if not any(m.name in problem.pods for problem in problems)):
             if not member.in_sync or member.gaps:
                 yield f"{member.name}: {member.gaps[0]}" if member.gaps else why_not_in_sync(member)
         yield from (f"{name} is not ready" for name in self.view.unready(set(self.view.members) - {self.ordinal}))
         if self.leader is None:
-            yield "the group has no single leader"
+            yield "no member is known to be the only leader"
         elif self.section.remove and not self.peers:
             yield f"{self.leader.name} does not list the members"
         yield from self._count_votes()
@@ -291,10 +290,10 @@ class Turn:
             return (self._retain(why) if policy == "Delete" else None) or self._scale()
         if release := self._release_volumes(why):
             return release
-        voters = (m for m in self.others if m.state and m.state.votes and m.name not in change.told)
+        voters = (m for m in self.others if m.state and m.state.votes and m.name not in change.reset)
         if self.section.forget and (voter := next(voters, None)):
             act = self._act("forget", f"let {voter.name} forget {self.name}", voter)
-            return replace(act, accepted=go_on(view, told=[*change.told, voter.name]))
+            return replace(act, accepted=go_on(view, reset=[*change.reset, voter.name]))
         return self._next_member()
 
     def _hand_over(self) -> SwitchOver | Wait | Stop | None:
@@ -337,7 +336,7 @@ class Turn:
         return Wait(until, CATCH_UP, hint, detail=detail) if detail else None
 
     def _next_member(self) -> Do:
-        return go_on(self.view, size=self.change.next_size, step="", names=[], told=[])
+        return go_on(self.view, size=self.change.next_size, step="", names=[], reset=[])
 
     def _scale(self) -> Do | Wait:
         assert self.view.obj is not None
