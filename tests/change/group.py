@@ -78,12 +78,15 @@ class Group:
     events: list[Event] = field(default_factory=list)
 
     def __post_init__(self) -> None:
-        self.world = world_from_bytes(_settled(self.image, self.replicas, self.command))
+        self.world = world_from_bytes(self.saved_world())
         self.simulated = simulated_members(self.world, [(NAMESPACE, pod) for pod in self.leaders])
         self.members = _Falsified(self.simulated.send, group=self)
         self.writer = Writer(self.world)
         self.reader = GroupReader(self.writer, self.members)
         self.application = self.read().status.application
+
+    def saved_world(self) -> bytes:
+        return _settled(self.image, self.replicas, self.command)
 
     def read(self) -> Any:
         return self.reader.read(view(self.world), queries=True)

@@ -84,7 +84,7 @@ class Do:
     end     the result of the change, if this is its last write
     tried   a creation that has to follow this write; the server is asked first whether it accepts that
     urgent  it reacts to an outside change and restarts nothing, so it is sent even if it was not planned
-    on_refusal  takes the code and the message if the server refuses it; the change then decides what follows
+    on_error  takes the code and the message if the server refuses it; the change then decides what follows
     is_minor    it is a part of a step that the plan names, and is not shown
     is_retried  it is sent again for a while also if the server forbids it
     """
@@ -96,7 +96,7 @@ class Do:
     end: Done | Stop | None = None
     tried: Create | None = None
     urgent: bool = False
-    on_refusal: Callable[[int, str], None] | None = None
+    on_error: Callable[[int, str], None] | None = None
     is_minor: bool = False
     is_retried: bool = False
 

@@ -42,7 +42,7 @@ class ChangePrinter:
         self.started: Instant | None = None
         self.noted: set[str] = set()
 
-    def _show(self, *blocks: Block) -> None:
+    def show(self, *blocks: Block) -> None:
         self.blocks += blocks
         output.show(*blocks, err=self._err)
 
@@ -50,11 +50,11 @@ class ChangePrinter:
         """Print each line as a paragraph. A manifest at the end keeps its layout."""
         prose, start, manifest = text.partition("\napiVersion: ")
         lines = (start + manifest).splitlines()[1:]
-        self._show(*(Paragraph(line, style) for line in prose.splitlines()), *code(lines, "yaml", indent=0))
+        self.show(*(Paragraph(line, style) for line in prose.splitlines()), *code(lines, "yaml", indent=0))
 
     def plan(self, title: str, rehearsal: "Rehearsal", notes: Iterable[str]) -> None:
         self.say(title, "strong")
-        self._show(*_steps(rehearsal))
+        self.show(*_steps(rehearsal))
         restarted = (
             f"{', '.join(pod for pod in rehearsal.restarted if pod not in rehearsal.removed) or 'no pod'} restarted"
         )
@@ -69,7 +69,7 @@ class ChangePrinter:
         for note in notes:
             if note not in self.noted:
                 first, _, more = note.partition("\n")
-                self._show(Paragraph((Span("Note: ", "info"), first), hang=6), *code(more.splitlines(), indent=0))
+                self.show(Paragraph((Span("Note: ", "info"), first), hang=6), *code(more.splitlines(), indent=0))
             self.noted.add(note)
 
     def ask(self) -> bool:
@@ -82,7 +82,7 @@ class ChangePrinter:
             self.started = event.at
         if event.state != "noted":
             mark = Span("done    ", "good") if event.state == "done" else Span("waiting ", "dim")
-            self._show(Paragraph((f"  {human_duration(event.at - self.started):>6}  ", mark, event.text), hang=18))
+            self.show(Paragraph((f"  {human_duration(event.at - self.started):>6}  ", mark, event.text), hang=18))
 
     def planned(self, notes: Sequence[str] = ()) -> int:
         """End a dry run."""
@@ -96,7 +96,7 @@ class ChangePrinter:
         self.say(result, STYLES.get(state, "bad"))
         self.note(notes)
         for purpose, line in lines.items():
-            self._show(Paragraph(f"To {purpose}:"), *code([line]))
+            self.show(Paragraph(f"To {purpose}:"), *code([line]))
         return Formats(
             kind="ChangeReport",
             exit_code=0 if state in STYLES else INTERRUPTED if state == "interrupted" else 1,

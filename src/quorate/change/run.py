@@ -264,9 +264,9 @@ class _Run:
         try:
             send(do, self.writer)
         except RequestError as error:
-            if do.on_refusal is None or not error.code:
+            if do.on_error is None or not error.code:
                 raise
-            do.on_refusal(error.code, str(error))
+            do.on_error(error.code, str(error))
             return None
         self.retries = False
         self.sent[do.summary] += 1

@@ -36,6 +36,7 @@ GROUPS = {
     "Change live workloads, simulated first": {
         "rollout": "Update a StatefulSet one pod at a time, with rollback.",
         "resize": "Expand, shrink or move the volumes of a StatefulSet.",
+        "drain": "Drain nodes, with switchovers and one member at a time.",
         "claims": "Find unused PVCs, back them up, and test restores.",
     },
     "More": {

@@ -36,6 +36,7 @@ from quorate.rehearse.options import DEFAULT_OPTIONS, FAIL_ON, RehearsalOptions
 from quorate.rehearse.report.overview import rehearsal_formats
 from quorate.rehearse.sweep import Choice, Sweep, Variant, with_variant
 from quorate.rehearse.what_if.effects import what_if
+from quorate.rehearse.what_if.placement import placement_after_drain
 from quorate.rehearse.what_if.process import WhatIfProcess
 from quorate.rehearse.what_if.reading import WHAT_IF_RESOURCES, read_state, refused_reads
 from quorate.rehearse.what_if.report import what_if_formats
@@ -64,7 +65,9 @@ __all__ = [
     "given_objects",
     "groups_of",
     "known_drills",
+    "placement_after_drain",
     "plan_live",
+    "read_state",
     "rehearsal_formats",
     "rehearse_input",
     "rehearse_manifests",

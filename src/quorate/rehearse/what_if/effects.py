@@ -17,19 +17,9 @@ from quorate.model.pod_owner import REPLICATED
 from quorate.model.replication import replicas_needed
 from quorate.model.wording import join_words, short_duration, verb
 from quorate.rehearse.what_if.cluster import LiveCluster, Target, key_of, target_of
-from quorate.rehearse.what_if.reduction import (
-    ASSUMED_START,
-    WORLD_CONFIG,
-    Selection,
-    Volumes,
-    moves_roles,
-    priority_of,
-    reduced,
-    select,
-)
+from quorate.rehearse.what_if.reduction import ASSUMED_START, Selection, Volumes, moves_roles
 from quorate.rehearse.what_if.scenario import Effect, Scenario, WhatIfResult
-from quorate.rehearse.what_if.simulation import SIMULATED, History, Record, Simulation
-from quorate.simulator.cluster_copy import copy_cluster
+from quorate.rehearse.what_if.simulation import SIMULATED, History, Record, Simulation, simulate
 from quorate.software.entry import Loss
 
 # What the catalogue knows about the loss of members, beyond their number.
@@ -296,20 +286,7 @@ def what_if(
     cluster = LiveCluster(evidence)
     target, volumes = replace(target_of(scenario, cluster, namespace), kubeconfig=kubeconfig), Volumes(cluster)
 
-    def simulate(selection: Selection) -> Simulation:
-        simulation = Simulation(
-            copy_cluster(reduced(cluster, selection, volumes), config=WORLD_CONFIG), cluster, selection, target
-        )
-        simulation.run()
-        return simulation
-
-    selection = select(cluster, target, volumes)
-    simulation = simulate(selection)
-    if simulation.preempting is not None and any(
-        priority_of(pod) < simulation.preempting for pod in cluster.pods.values()
-    ):
-        selection = select(cluster, target, volumes, simulation.preempting)
-        simulation = simulate(selection)
+    selection, simulation = simulate(cluster, target, volumes)
     found = [
         (record, effect)
         for record in simulation.records.values()

@@ -16,13 +16,18 @@ from quorate.rehearse.what_if.cluster import LiveCluster, Owner, Target, key_of
 from quorate.rehearse.what_if.reduction import (
     NEVER_READY,
     OWNER,
+    WORLD_CONFIG,
     Selection,
+    Volumes,
     label_of,
     priority_of,
+    reduced,
+    select,
     start_of,
     template_of,
     uid_for,
 )
+from quorate.simulator.cluster_copy import copy_cluster
 from quorate.simulator.nodes.simulated.annotations import DOWN
 from quorate.simulator.world import World
 
@@ -137,11 +142,12 @@ class Simulation:
         return self.records[label_of(self._cluster.owner_of[key_of(pod)])]
 
     def _drain(self) -> None:
-        node = self._target.scenario.target
-        self._client.patch("nodes", "", node, {"spec": {"unschedulable": True}})
+        nodes = sorted(self._target.nodes)
+        for node in nodes:
+            self._client.patch("nodes", "", node, {"spec": {"unschedulable": True}})
 
         def left() -> list[Obj]:  # Pods that come to the node later stay there.
-            pods = self._world.reader.indexed("pods", "node", node)
+            pods = (pod for node in nodes for pod in self._world.reader.indexed("pods", "node", node))
             return [pod for pod in pods if self._record_of(pod) and self._is_original(pod)]
 
         if not evict_until_gone(
@@ -252,3 +258,19 @@ class Simulation:
 
     def _log(self, record: Record, text: str) -> None:
         record.timeline.append((self._world.now - self._start, text))
+
+
+def simulate(cluster: LiveCluster, target: Target, volumes: Volumes) -> tuple[Selection, Simulation]:
+    """Run the event. If a pod finds no room, run it again with the pods that it may preempt."""
+
+    def run(selection: Selection) -> tuple[Selection, Simulation]:
+        world = copy_cluster(reduced(cluster, selection, volumes), config=WORLD_CONFIG)
+        simulation = Simulation(world, cluster, selection, target)
+        simulation.run()
+        return selection, simulation
+
+    selection, simulation = run(select(cluster, target, volumes))
+    priority = simulation.preempting
+    if priority is not None and any(priority_of(pod) < priority for pod in cluster.pods.values()):
+        return run(select(cluster, target, volumes, priority))
+    return selection, simulation

@@ -1,10 +1,10 @@
-description: The plan and result of rollout, resize, or a subcommand of quorate claims.
+description: The plan and result of rollout, resize, drain, or a subcommand of quorate claims.
 properties:
-  change: {enum: [rollout, resize, mark, unmark, backup, delete, restore-test], description: The type of change.}
-  objects: {items: {ref: object}, description: The StatefulSet or the PVCs.}
+  change: {enum: [rollout, resize, drain, mark, unmark, backup, delete, restore-test], description: The type of change.}
+  objects: {items: {ref: object}, description: The StatefulSet, the nodes or the PVCs.}
   live: {type: boolean, description: "False for manifests and dumps, where a change is only simulated."}
   state:
-    enum: [done, planned, unneeded, in progress, paused, restorable, starts, refused, declined, stopped, failed, interrupted]
+    enum: [done, planned, unneeded, in progress, paused, restorable, starts, refused, blocked, declined, stopped, failed, interrupted]
     description: How it ended. The states from refused on have an exit code other than 0.
   result: {type: string, description: The result or the reason.}
   notes: {ref: strings, description: Risks and what else to do.}
@@ -23,4 +23,15 @@ properties:
       maxUnavailable: {type: integer, description: The most pods that were not ready at once.}
       restarted: {ref: strings, description: The pods that restarted.}
       kubernetesVersion: {type: string, description: The simulated version.}
+  steps: {ref: strings, optional: true, description: "The plan of a drain: the cordon, and a line for each group."}
+  left:
+    optional: true
+    description: The pods that a drain has left, or would leave, and the groups that are not back.
+    items:
+      properties:
+        kind: {type: string, description: "Pod, or the kind of the workload of a group."}
+        namespace: {type: string, description: Its namespace.}
+        name: {type: string, description: Its name.}
+        node: {type: string, description: The node of a pod; empty for a group.}
+        reason: {type: string, description: "Why, and what to do."}
   restoreTest: {ref: restoreTest, optional: true, description: "The result of restore-test, if it has one."}

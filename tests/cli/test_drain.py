@@ -1,0 +1,61 @@
+"""quorate drain against a served cluster, and on a dump. tests/change has the drain itself."""
+
+import json
+from pathlib import Path
+from typing import Any
+
+import pytest
+from tests.change.cluster import NAMESPACE
+from tests.change.test_drain import HOST, workload
+
+from quorate.cli.main import main
+from quorate.testing import Cluster
+
+DUMP = str(Path(__file__).parents[2] / "examples" / "broken-rollback.tar.xz")
+
+
+def report(capsys: pytest.CaptureFixture[str], *words: str) -> tuple[int, dict[str, Any]]:
+    with pytest.raises(SystemExit) as ended:
+        main(["drain", *words, "-o", "json"])
+    return int(ended.value.code or 0), json.loads(capsys.readouterr().out)
+
+
+def test_a_drain_that_leaves_a_pod_is_resumed_or_aborted(capsys: pytest.CaptureFixture[str]) -> None:
+    def run(*words: str) -> tuple[int, str]:
+        code, last["report"] = report(capsys, *words, "--kubeconfig", str(cluster.kubeconfig))
+        return code, last["report"]["state"]
+
+    last: dict[str, Any] = {}
+    with Cluster(nodes=3, speed=60) as cluster:
+        cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
+        cluster.apply(workload("StatefulSet", "db", nodeSelector={HOST: "node-0"}))
+        cluster.wait_for("statefulset/db", "rollout", within="5m", namespace=NAMESPACE)
+        assert run("node-0", "--dry-run") == (1, "blocked")
+        assert run("status") == (0, "unneeded")
+        assert run("node-0", "node/node-1", "--yes") == (1, "stopped")
+        assert [(pod["name"], pod["node"]) for pod in last["report"]["left"]] == [("db-0", "node-0")]
+        assert last["report"]["commands"]["resume"].startswith("quorate drain resume node-0 node-1")
+        assert run("node-1", "--yes") == (1, "refused")
+        assert run("status") == (0, "in progress")
+        assert run("abort", "node-1", "--yes") == (0, "done")
+        assert last["report"]["steps"] == ["uncordon node-0", "uncordon node-1"]
+        assert run("-l", f"{HOST}=node-0", "--yes") == (1, "stopped")
+        assert run("resume", "--allow-pending", "--yes") == (0, "done")
+        assert any("is down until you uncordon node-0" in note for note in last["report"]["notes"])
+        assert run("abort", "node-0", "--yes") == (0, "unneeded")
+
+
+def test_a_dump_shows_that_a_group_is_not_healthy(capsys: pytest.CaptureFixture[str]) -> None:
+    code, document = report(capsys, "node-1", "--dump", DUMP)
+    assert (code, document["state"]) == (1, "blocked")
+    assert "until db-2 is ready" in document["left"][0]["reason"]
+
+
+@pytest.mark.parametrize(
+    ("words", "message"),
+    [((), "name the nodes"), (("node-9",), "found: node/node-"), (("node-1", "-n", "prod"), "leave out -n")],
+)
+def test_wrong_arguments(capsys: pytest.CaptureFixture[str], words: tuple[str, ...], message: str) -> None:
+    code, document = report(capsys, *words, "--dump", DUMP)
+    assert code == 2
+    assert message in str(document)
