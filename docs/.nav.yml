@@ -29,6 +29,7 @@ nav:
           - guides/resize.md
           - guides/move-volumes.md
           - guides/scale.md
+          - guides/adopt-pvcs.md
           - guides/pvcs-and-backups.md
       - Extend and integrate:
           - guides/unknown-software.md

@@ -337,12 +337,24 @@ def test_a_change_of_manifests_is_only_planned(offline: Run, line: str, restarte
         ("rollout sts/db -f db.json", "--template db.json"),
         ("rollout sts/db -f db.json --image db:2 --yes", "--yes changes a live cluster"),
         ("claims delete pvc/data-db-0 db.json --yes", "--yes changes a live cluster"),
+        ("resize sts/db -f db.json --adopt old --storage 2Gi", "--adopt cannot be combined"),
         ("rollout status sts/db --canary", "--canary"),
     ],
 )
 def test_manifests_are_not_taken_for_the_cluster(offline: Run, line: str, answer: str) -> None:
     code, out, err = offline(*line.split())
     assert (code, out) == (2, "") and answer in " ".join(err.split())
+
+
+@pytest.mark.parametrize("target", ["cluster/pg", "sts/pg", "pod/pg-1"])
+def test_pods_of_an_operator_without_a_statefulset_get_its_way(cluster: Cluster, run: Run, target: str) -> None:
+    owner = {"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": "pg", "uid": "pg", "controller": True}
+    meta = {"name": "pg-1", "namespace": NAMESPACE, "labels": {"cnpg.io/cluster": "pg"}, "ownerReferences": [owner]}
+    cluster.apply(
+        {"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": {"containers": [{"name": "c", "image": "c:1"}]}}
+    )
+    code, _, err = run("resize", target, "--storage", "1Gi", "--dry-run")
+    assert code == 2 and "raise spec.storage.size" in " ".join(err.split())
 
 
 def test_a_template_of_another_namespace_is_an_error(run: Run, tmp_path: Path) -> None:

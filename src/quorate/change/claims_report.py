@@ -18,7 +18,7 @@ from quorate.model.evidence import Evidence
 from quorate.model.not_judged import with_shown_names
 from quorate.model.redaction import sanitize
 from quorate.model.upgrades.renames import renames_among
-from quorate.report.document import Block, Document, Gap, Paragraph, table
+from quorate.report.document import Block, Document, Gap, Paragraph, code, table
 from quorate.report.formats import Formats
 
 Row = dict[str, Any]
@@ -38,8 +38,9 @@ def claims_formats(seen: Evidence, claims: Sequence[Claim], given: Input, price:
     blocks = list(_blocks(data, len(claims), seen.now, namespace))
     shown = {key_of(claim.obj) for claim in claims}
     for rename in (r for r in renames if any(key_of(claim.obj) in shown for claim in (*r.old, *r.new))):
-        text = f"{with_shown_names(rename.sentence)}: {rename.likeness}. {rename.fix.title}."
-        blocks += [Gap(), Paragraph(f"Warning: {text}", "warning")]
+        text = f"{with_shown_names(rename.sentence)}: {rename.likeness}. {rename.fix.title}:"
+        adopt = str(rename.adopt.for_cluster(given.kubeconfig_options))
+        blocks += [Gap(), Paragraph(f"Warning: {text}", "warning"), *code([adopt])]
     return Formats(
         kind="ClaimList",
         exit_code=2 if any(not c.users for c in claims) and any(map(seen.why_unread, WORKLOADS)) else 0,

@@ -5,7 +5,7 @@ from contextlib import suppress
 from functools import cached_property, partial
 from typing import Any, NoReturn
 
-from quorate.change import resize, rollout
+from quorate.change import adopt, resize, rollout
 from quorate.change.first_answers import FirstAnswers, MemberOptions, Recorded, ask_first
 from quorate.change.group_view import GroupReader, GroupView
 from quorate.change.guards import notes_on_nodes
@@ -39,7 +39,7 @@ from quorate.sources.members import Members
 from quorate.sources.silences import Silencer, silenced, tail_after_restarts
 from quorate.system.signals import interrupted_by_signals
 
-MACHINES = {m.kind: m for m in (resize.MACHINE, rollout.MACHINE, scale.MACHINE)}
+MACHINES = {m.kind: m for m in (resize.MACHINE, rollout.MACHINE, scale.MACHINE, adopt.MACHINE)}
 LOG_LINES = 5
 
 

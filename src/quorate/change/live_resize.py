@@ -1,19 +1,23 @@
 """`quorate resize`: start a change, or show, resume or abort the one in progress."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import asdict, dataclass, field, replace
 from functools import partial
 from typing import Any
 
-from quorate.change import guards, move_guards
+from quorate.change import adopt, guards, move_guards
 from quorate.change import resize as machine
 from quorate.change.first_answers import FirstAnswers, MemberOptions, check_group
 from quorate.change.group_view import GroupView
 from quorate.change.live import LiveChange
 from quorate.change.machine import Act, Do, RefusedError, Stop, SwitchOver, Wait, WhichNodes
 from quorate.change.move import RSYNC, Move
+from quorate.change.record import kind_of
 from quorate.change.resize import check_drains, with_changes
-from quorate.errors import UsageError
+from quorate.errors import QuorateError, UsageError
+from quorate.inputs.given import Input
+from quorate.kube.stateful_sets import PODS
 from quorate.kube import Obj
 from quorate.report.output import progress
 
@@ -26,6 +30,7 @@ class ResizeOptions(MemberOptions):
     storage_class, zone   likewise classes, and zones with or without "POD="
     fields    new values of immutable fields of the spec
     volumes   (name, size, mount path) of further volumes
+    adopt     the former name of the StatefulSet, or "TEMPLATE=PREFIX" for the PVCs of one claim template
     """
 
     storage: Sequence[str] = ()
@@ -33,6 +38,7 @@ class ResizeOptions(MemberOptions):
     volumes: Sequence[tuple[str, str, str]] = ()
     storage_class: Sequence[str] = ()
     zone: Sequence[str] = ()
+    adopt: Sequence[str] = ()
     method: str = RSYNC
     copy_image: str | None = None
     discard_writes: Sequence[str] = ()
@@ -57,6 +63,8 @@ class ResizeOptions(MemberOptions):
 def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
     """Start a resize, or carry out `verb` on the one in progress. Return the exit code. Raises QuorateError."""
     view, fields, claims_only = change.view, options.fields, options.claims_only
+    if options.adopt or (verb and view.record is not None and kind_of(view.record) == adopt.KIND):
+        return _adopt(change, verb, options)
     if verb:
         return _act(change, verb, options)
     if view.record is not None:
@@ -146,6 +154,29 @@ def _act(change: LiveChange, verb: str, options: ResizeOptions) -> int:
         notes = (*lost, *first.notes_for(dry_run=options.dry_run))
         return change.start(begin, notes, yes=options.yes, dry_run=options.dry_run, group=first.group)
     return show_status(change)
+
+
+def _adopt(change: LiveChange, verb: str, options: ResizeOptions) -> int:
+    """Start an adoption, or carry out `verb` on the one in progress."""
+    change.machine, start = adopt.MACHINE, partial(change.start, yes=options.yes, dry_run=options.dry_run)
+    if verb:
+        return show_status(change) if verb == "status" else start(adopt.abort if verb == "abort" else None, ())
+    if change.view.record is not None:
+        return change.refuse_second()
+    try:
+        begin, notes = adopt.prepare(change.view, change.writer, options.adopt)
+    except RefusedError as error:
+        return change.end("refused", str(error))
+    return start(begin, notes, overrules=options.ignore_simulation)
+
+
+def with_operators_way(error: QuorateError, given: Input) -> QuorateError:
+    """Return the error for a target that is no StatefulSet; if an operator creates its pods, that operator's way instead."""
+    with suppress(QuorateError):
+        pods = given.cluster.list(PODS, given.scope or "") if given.targets else []
+        if way := next((guards.operators_way(pods, target.name) for target in given.targets), ""):
+            return UsageError(way)
+    return error
 
 
 def show_status(change: LiveChange) -> int:

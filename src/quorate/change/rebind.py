@@ -26,7 +26,7 @@ from quorate.kube.objects import (
 )
 from quorate.kube.pod import claim_names, grace_period, is_finished, node_of
 from quorate.kube.stateful_sets import HELD as HELD
-from quorate.model.claim_usage import KEPT
+from quorate.model.claim_usage import EMPTY_AT, KEPT, came_with_data
 from quorate.model.command import describe
 from quorate.model.fix import Create, ObjectRef
 
@@ -72,6 +72,8 @@ def release(pod: Obj | None, summary: str) -> Do | None:
 def manifest_of_claim(claim: Obj) -> Obj:
     """Return what a PVC is created from to get its volume again. The controller gives it its owners back."""
     notes = {key: value for key, value in annotations_of(claim).items() if not key.startswith(OF_KUBERNETES)}
+    if (created := claim["metadata"].get("creationTimestamp")) and not came_with_data(claim):
+        notes.setdefault(EMPTY_AT, created)  # Its age tells a renamed StatefulSet from its predecessor.
     meta = non_empty(name=name_of(claim), namespace=namespace_of(claim), labels=labels_of(claim), annotations=notes)
     spec = without(claim["spec"], "dataSource", "dataSourceRef", "selector")
     return {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta, "spec": spec}

@@ -22,6 +22,7 @@ Examples:
   quorate resize sts/db --field podManagementPolicy=Parallel
   quorate resize sts/db --add-claim wal=10Gi:/var/lib/wal
   quorate resize sts/etcd --replicas 3
+  quorate resize sts/shop-db --adopt db
   quorate resize resume sts/db
 
 Volumes grow without a restart. For another class, a smaller size or another zone, the data is copied to new volumes, one member
@@ -30,6 +31,7 @@ the plan. With manifests or a dump as input, it is only simulated.
 
 {EXIT_CODES}
 """
+CHANGES = ("storage", "storage_class", "zone", "volumes", "claims_only", "replicas", "adopt")
 ignore_cordons = flag("--ignore-cordons", help="Continue although pods run on cordoned nodes.")
 move_options = combined(
     option(
@@ -99,6 +101,11 @@ def _volume(text: str) -> tuple[str, str, str]:
 @click.option(
     "--replicas", type=Parsed("[NAME=]N", _replicas), help="New number of members. They join or leave one at a time."
 )
+@repeatable(
+    "--adopt",
+    metavar="OLD|TEMPLATE=PREFIX",
+    help="After a rename, take the volumes of the former StatefulSet OLD, or of the PVCs PREFIX-N. All pods stop together.",
+)
 @flag("--committed", help="Argo CD or Flux applies the change. Commit it first; with --replicas, when asked.")
 @ignore_cordons
 @member_options
@@ -112,11 +119,11 @@ def resize(field: Sequence[tuple[str, str]], **options: Any) -> int:
         options["claims_only"] and (options["volumes"] or options["storage_class"] or options["zone"] or field),
         "--claims-only leaves the StatefulSet unchanged: it cannot be used with --add-claim, --field, --storage-class or --zone",
     )
-    refuse_if(
-        options["replicas"]
-        and (field or any(options[name] for name in ("storage", "storage_class", "zone", "volumes", "claims_only"))),
-        "--replicas cannot be combined with another change: make one after the other",
-    )
+    changes = {name for name in CHANGES if options[name]}
+    for alone in sorted(changes & {"replicas", "adopt"}):
+        refuse_if(
+            field or changes != {alone}, f"--{alone} cannot be combined with another change: make one after the other"
+        )
     return _run("", fields={name.removeprefix("spec."): value for name, value in field}, **options)
 
 
@@ -157,14 +164,21 @@ def abort(**options: Any) -> int:
 
 def _run(verb: str, given: Input, output: str, cluster_label: str | None = None, **options: Any) -> int:
     from quorate.change.live import LiveChange
-    from quorate.change.live_resize import ResizeOptions, run_resize
+    from quorate.change.live_resize import ResizeOptions, run_resize, with_operators_way
     from quorate.change.record import kind_of
     from quorate.change.resize import MACHINE
     from quorate.change.scale.command import run_scale
     from quorate.change.scale.steps import KIND
+    from quorate.errors import UsageError
+    from quorate.model.target import TargetError
 
     silencer = silencer_for(given.alertmanager, cluster_label, "quorate resize") if given.alertmanager else None
-    change, (name, replicas) = LiveChange(given, MACHINE, output, silencer), options.pop("replicas", None) or ("", 0)
+    try:
+        change = LiveChange(given, MACHINE, output, silencer)
+    except (UsageError, TargetError) as error:
+        is_of_volumes = any(options.get(name) for name in ("storage", "storage_class", "zone"))
+        raise (with_operators_way(error, given) if is_of_volumes else error) from None
+    name, replicas = options.pop("replicas", None) or ("", 0)
     refuse_if(
         name not in ("", change.view.name), f"--replicas names {name}, but the target is {change.view.ref.argument}"
     )

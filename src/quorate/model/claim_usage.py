@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from quorate.kube import Obj, quantity
-from quorate.kube.claims import annotation, requested_storage
+from quorate.kube.claims import BOUND_BY_CONTROLLER, annotation, is_fully_bound, requested_storage
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.objects import controller_of, field_at, label_of, labels_of, name_of, uid_of
@@ -28,7 +28,10 @@ COPY_OF = "quorate.dev/copy-of"
 """Annotation of a PVC whose data was moved: the first volume that had it."""
 KEPT = "quorate.dev/kept"
 """Annotation on a PV that a change has replaced and set to Retain: why it is kept."""
-CONTROLLERS = "kube-controller-manager"
+EMPTY_AT = "quorate.dev/empty-at"
+"""Annotation on a PVC that a change has created again for its data: when the first one began, on an empty volume."""
+CREATORS = ("kube-controller-manager", "quorate-change")
+"""The field managers that create the PVCs of a StatefulSet."""
 DELETED, TEMPLATE_GONE = "set deleted", "template gone"
 NEEDS = ("", "stopped", "scaled down", "finished")
 """Reasons why a workload does not use its PVC, the one most likely to need it first."""
@@ -72,6 +75,18 @@ def marked_until(obj: Obj) -> Instant | None:
     """Return the time after which it may be deleted; None if it has no valid mark."""
     text = annotation(obj, DELETE_AFTER) or ""
     return instant(f"{text}T00:00:00Z" if len(text) == len("2026-01-01") else text)
+
+
+def began_at(obj: Obj) -> Instant:
+    """Return when a PVC was created; for one that a change has created again, when the first one was."""
+    return instant(annotation(obj, EMPTY_AT)) or created_at(obj) or 0
+
+
+def came_with_data(obj: Obj) -> bool:
+    """Whether a PVC was restored or cloned, or has asked for its volume by name."""
+    is_prebound = is_fully_bound(obj) and annotation(obj, BOUND_BY_CONTROLLER) is None
+    has_source = obj["spec"].get("dataSource") or obj["spec"].get("dataSourceRef")
+    return bool(is_prebound or has_source) and not annotation(obj, EMPTY_AT)
 
 
 def claims_of(seen: Evidence, only: str | None = None) -> list[Claim]:
@@ -182,7 +197,7 @@ def _set_name(claim: Obj, prefix: str) -> str:
 
     The PVC has the labels of the StatefulSet's selector. Usually one of them is a prefix of its name.
     """
-    if not any(w.manager == CONTROLLERS for w in spec_writes(claim)):
+    if not any(w.manager in CREATORS for w in spec_writes(claim)):
         return ""
     parts = prefix.split("-")
     names = ["-".join(parts[i:]) for i in range(1, len(parts))]

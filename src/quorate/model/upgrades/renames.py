@@ -7,16 +7,16 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from quorate.kube import Obj
-from quorate.kube.claims import BOUND_BY_CONTROLLER, annotation, is_fully_bound, requested_storage
+from quorate.kube.claims import annotation, requested_storage
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.objects import labels_of, name_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.stateful_sets import parse_pod_name
-from quorate.model.claim_usage import DELETED, TEMPLATE_GONE, Claim
+from quorate.model.claim_usage import DELETED, EMPTY_AT, TEMPLATE_GONE, Claim, began_at, came_with_data
 from quorate.model.command import Command, get, quorate
 from quorate.model.events import created_at
-from quorate.model.fix import Fix
+from quorate.model.fix import Fix, Manual
 from quorate.model.wording import join_words
 
 RELEASE_LABELS = ("app.kubernetes.io/instance", "release")
@@ -45,7 +45,7 @@ class Rename:
     @property
     def since(self) -> Instant:
         """When the first of the new PVCs was created."""
-        return min(created_at(claim.obj) or 0 for claim in self.new)
+        return min(began_at(claim.obj) for claim in self.new)
 
     @property
     def sentence(self) -> str:
@@ -59,12 +59,21 @@ class Rename:
         return quorate("claims", "mark", *names, n=key_of(self.old[0].obj)[0]).followed_by("--keep-for", "30d")
 
     @property
+    def adopt(self) -> Command:
+        """The command that gives the new PVCs the old volumes."""
+        name, old = self.owner.partition("/")[2], _prefix(self.old[0].obj)
+        template = _prefix(self.new[0].obj).removesuffix(f"-{name}")
+        is_of_set = self.old[0].idle != TEMPLATE_GONE and old.startswith(f"{template}-")
+        option = old.removeprefix(f"{template}-") if is_of_set else f"{template}={old}"
+        return quorate("resize", f"statefulset/{name}", n=key_of(self.old[0].obj)[0]).followed_by("--adopt", option)
+
+    @property
     def fix(self) -> Fix:
         what = "volumeClaimTemplate" if self.old[0].idle == TEMPLATE_GONE else "StatefulSet"
         return Fix(
             f"Keep the old PVCs. If the {what} was renamed by mistake, give it its former name again: its pods then get "
-            "their old volumes. Else copy the data to the new ones",
-            (get("pvc", n=key_of(self.old[0].obj)[0]).followed_by("--show-labels"),),
+            "their old volumes. Else let it adopt them, which stops all its pods",
+            (get("pvc", n=key_of(self.old[0].obj)[0]).followed_by("--show-labels"), Manual(self.adopt)),
             risk="what was written since is only on the new volumes. If the data was moved on purpose, quorate claims "
             "mark on the old PVCs ends this warning",
         )
@@ -77,7 +86,7 @@ def renames_among(claims: Sequence[Claim]) -> list[Rename]:
     for old in _by_template([c for c in claims if _is_abandoned(c)]):
         candidates = ((_likeness(old, new), new) for new in _by_template(in_use))
         if fitting := [(likeness, new) for likeness, new in candidates if likeness]:
-            (_, why), new = min(fitting, key=lambda pair: (pair[0], -(created_at(pair[1][0].obj) or 0)))
+            (_, why), new = min(fitting, key=lambda pair: (pair[0], -began_at(pair[1][0].obj)))
             found.append(Rename(new[0].owner, old, new, why))
     return found
 
@@ -93,11 +102,10 @@ def _is_abandoned(claim: Claim) -> bool:
 
 
 def _began_empty(claim: Claim) -> bool:
-    """A volume that is older than its PVC, or that the PVC has asked for by name, may have come with the data."""
-    spec, created = claim.obj["spec"], created_at(claim.obj) or 0
+    """A volume that is older than its PVC may have been given to it with the data."""
+    created = began_at(claim.obj)
     is_adopted = claim.volume is not None and (created_at(claim.volume) or created) < created - TOGETHER
-    is_prebound = is_fully_bound(claim.obj) and annotation(claim.obj, BOUND_BY_CONTROLLER) is None
-    return not (spec.get("dataSource") or spec.get("dataSourceRef") or is_adopted or is_prebound)
+    return not (is_adopted or came_with_data(claim.obj))
 
 
 def _by_template(claims: Sequence[Claim]) -> Iterator[tuple[Claim, ...]]:
@@ -115,10 +123,11 @@ def _prefix(claim: Obj) -> str:
 def _likeness(old: Sequence[Claim], new: Sequence[Claim]) -> tuple[int, str] | None:
     """Return (rank, why `new` may replace `old`), where 0 is the strongest sign; None if it does not."""
     was, now = old[0], new[0]
-    began = min(created_at(claim.obj) or 0 for claim in new)
-    if key_of(was.obj)[0] != key_of(now.obj)[0] or began <= (created_at(was.obj) or 0) + TOGETHER:
+    began = min(began_at(claim.obj) for claim in new)
+    if key_of(was.obj)[0] != key_of(now.obj)[0] or began <= began_at(was.obj) + TOGETHER:
         return None
-    if was.since is not None and was.since - began > SIDE_BY_SIDE:
+    # One that an aborted adoption has created again is unused only since then.
+    if was.since is not None and was.since - began > SIDE_BY_SIDE and not annotation(was.obj, EMPTY_AT):
         return None
     if was.idle == TEMPLATE_GONE:
         return (0, "they belong to a volumeClaimTemplate that it no longer has") if was.owner == now.owner else None
