@@ -17,8 +17,8 @@ from quorate.change.record import kind_of
 from quorate.change.resize import check_drains, with_changes
 from quorate.errors import QuorateError, UsageError
 from quorate.inputs.given import Input
-from quorate.kube.stateful_sets import PODS
 from quorate.kube import Obj
+from quorate.kube.stateful_sets import PODS
 from quorate.report.output import progress
 
 
