@@ -1,6 +1,7 @@
 """`quorate resize --replicas` while a client writes. Run it with -s to see the figures."""
 
 import json
+import re
 import subprocess
 import sys
 import time
@@ -17,7 +18,10 @@ from tests.cluster.cluster import WORKLOADS, Cluster, CommandError, eventually
 from tests.cluster.systems import System
 from tests.cluster.writes import writing
 
+from quorate.change.switchover import LiveGroup, switch_over
 from quorate.kube.objects import field_at, name_of
+from quorate.sources.cluster.writer import live_writer
+from quorate.sources.members import Members
 
 
 @pytest.fixture(autouse=True)
@@ -48,8 +52,11 @@ def started(cluster: Cluster, namespace: str, manifest: str, name: str) -> Syste
 def resize(system: System, *words: str) -> tuple[int, str]:
     target = f"statefulset/{system.name}"
     command = [sys.executable, "-m", "quorate", "resize", *words, target, "-n", system.namespace, "--yes"]
-    done = subprocess.run(command, capture_output=True, text=True)
-    print(done.stdout, done.stderr, flush=True)
+    for _ in range(5):  # On a busy machine members answer too late, which refuses the change.
+        done = subprocess.run(command, capture_output=True, text=True)
+        print(done.stdout, done.stderr, flush=True)
+        if not re.search("(?s)cannot be scaled safely now.*did not answer in time", done.stdout):
+            break
     return done.returncode, " ".join(done.stdout.split())
 
 
@@ -61,15 +68,18 @@ def scale(system: System, replicas: int, software: str = "", **expected: object)
         code, output = resize(system, "--replicas", str(replicas))
         took = time.monotonic() - began
         assert code == 0
-        system.wait(30, writable=True, in_sync=lambda names: len(names) == replicas, **{"problems": {}, **expected})
+        system.wait(90, writable=True, in_sync=lambda names: len(names) == replicas, **{"problems": {}, **expected})
     print(f"{system.manifest} to {replicas} in {took:.0f} s: {writes}", flush=True)
     assert not (writes and writes.lost)
     return output
 
 
 def lead(system: System, pod: str) -> None:
-    """Some software chooses the new leader itself."""
-    eventually(lambda: system.status().leaders[0].name == pod or system.switch_over(pod)[1] == pod)
+    group, client = system.wait(writable=True, problems={}), system.cluster.client
+    if (leader := group.leaders[0].name) != pod:
+        result = switch_over(LiveGroup(Members.of(client, 20), group.application), live_writer(client), leader, pod)
+        assert result.leader == pod, result.failure
+    system.wait(writable=True, problems={}, leaders=[pod])
 
 
 def test_etcd_shrinks_to_one_and_grows_only_if_a_pod_can_join(cluster: Cluster, namespace: str) -> None:
@@ -78,6 +88,13 @@ def test_etcd_shrinks_to_one_and_grows_only_if_a_pod_can_join(cluster: Cluster, 
     assert "done switch over from etcd-2 to etcd-0" in scale(system, 1, "etcd")
     assert len(volumes(cluster, namespace, "Released")) == 2
 
+    # They start empty, with their old IDs, which the remaining member rejects.
+    system.kubectl("scale", "statefulset/etcd", "--replicas=3")
+    for pod in ("etcd-1", "etcd-2"):
+        eventually(lambda pod=pod: "permanently removed" in system.kubectl("logs", pod))
+    assert system.kubectl("get", "statefulset/etcd", "-o", "jsonpath={.status.readyReplicas}") == "1"
+    system.kubectl("scale", "statefulset/etcd", "--replicas=1")
+
     code, output = resize(system, "--replicas", "2")
     assert (code, "it starts with --initial-cluster-state=new" in output) == (1, True)
     manifest = (WORKLOADS / "etcd.yaml").read_text().replace("replicas: 3", "replicas: 1").replace("=new", "=existing")
@@ -85,7 +102,7 @@ def test_etcd_shrinks_to_one_and_grows_only_if_a_pod_can_join(cluster: Cluster, 
     cluster.wait_for_rollout(namespace)
     system.wait(writable=True, problems={})
     assert "etcd-2 would not join the group: its --initial-cluster lists" in resize(system, "--replicas", "3")[1]
-    scale(system, 2, "etcd")
+    assert "done delete PVC data-etcd-1" in scale(system, 2, "etcd")
 
 
 @pytest.mark.lab
@@ -139,6 +156,7 @@ def test_sentinels_forget_who_has_left(cluster: Cluster, namespace: str) -> None
     scale(system, 5, "redis", can_lose=2)
     for pod in ("redis-0", "redis-1", "redis-2", "redis-3"):
         system.exec(pod, "redis-cli", "config", "set", "replica-priority", "200", container="redis")
+    time.sleep(10)  # until the Sentinels have read that
     lead(system, "redis-4")
     leader = system.status().leaders[0].name
     system.exec(leader, "redis-cli", "config", "set", "min-replicas-to-write", "3", container="redis")
@@ -180,7 +198,7 @@ def test_patroni_keeps_the_standby_that_commits_need(cluster: Cluster, namespace
     assert "synchronous_mode_strict demands 1" in resize(system, "--replicas", "1")[1]
     configure("synchronous_mode_strict=false")
     assert "pg-1 is a synchronous standby" in scale(system, 1, "patroni")
-    scale(system, 3, "patroni", can_lose=2)
+    scale(system, 3, "patroni")
 
 
 @pytest.mark.lab

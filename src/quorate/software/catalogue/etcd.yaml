@@ -251,5 +251,7 @@ status:
     to-join: >-
       A new member needs --initial-cluster-state=existing, and an --initial-cluster that lists exactly the present members and itself.
       Members with data ignore both. Change them with quorate rollout first; with a fixed list, for one new member at a time.
-    note: clients that have a fixed list of endpoints must drop the removed members
+    note: >-
+      take the removed members out of --initial-cluster and of your clients' endpoints. If they are started again with
+      --initial-cluster-state=new, they could form a second, empty cluster
   tried: [etcd 3.4.23, etcd 3.5.16, etcd 3.5.30]
