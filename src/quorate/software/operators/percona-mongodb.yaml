@@ -176,9 +176,9 @@ leaders: >-
 behaviour:
   volumes: >-
     To expand, enable spec.storageScaling.enableVolumeScaling and raise the request in spec.replsets[].volumeSpec. To
-    shrink, or without volume expansion, change it there and delete the StatefulSet with --cascade=orphan; then replace the
-    PVC and the pod of one member at a time, each after the last one has synced (github.com/percona/k8spsmdb-docs,
-    docs/scaling-storage-resize.md)
+    shrink, or without volume expansion, change it there and delete the StatefulSet with --cascade=orphan; then, with at
+    least three members and a backup, replace the PVC and the pod of one member at a time, each after the last one has
+    synced (github.com/percona/k8spsmdb-docs, docs/scaling-storage-resize.md)
   updates: by default the secondaries one at a time, then the primary after it has stepped down
   not-applicable:
     budget-keeps-broken-pods: the resource has no field for unhealthyPodEvictionPolicy

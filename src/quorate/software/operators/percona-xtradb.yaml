@@ -138,7 +138,8 @@ mistakes:
 behaviour:
   volumes: >-
     To expand, enable spec.enableVolumeExpansion and raise the request in spec.pxc.volumeSpec. To shrink, or without volume
-    expansion, change it there and delete the StatefulSet with --cascade=orphan; then replace the PVC and the pod of one
-    member at a time, each after the last one has synced (github.com/percona/k8spxc-docs, docs/scaling.md)
+    expansion, change it there and delete the StatefulSet with --cascade=orphan; then, with at least three members and a
+    backup, replace the PVC and the pod of one member at a time, each after the last one has synced
+    (github.com/percona/k8spxc-docs, docs/scaling.md)
   not-applicable:
     budget-keeps-broken-pods: the resource has no field for unhealthyPodEvictionPolicy
