@@ -7,8 +7,8 @@ from tests.diagnose.test_diagnosing_readers import diagnose_live
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.request import DiagnosisRequest
-from quorate.diagnose.unfinished_change import LABEL
 from quorate.kube.clock import MINUTE
+from quorate.kube.stateful_sets import RECORD_LABEL
 from quorate.model.kubectl import shell_lines
 from quorate.model.target import Target, TargetError
 
@@ -18,7 +18,13 @@ def begun(kind: str, **annotations: str) -> Diagnosis:
     cluster = ScenarioCluster(2)
     name = cluster.statefulset(updateStrategy={"type": "RollingUpdate", "rollingUpdate": {"partition": 2}})
     cluster.create(
-        "configmaps", "v1", "ConfigMap", f"quorate-change-{name}", {}, metadata={"labels": {LABEL: kind}}, data={}
+        "configmaps",
+        "v1",
+        "ConfigMap",
+        f"quorate-change-{name}",
+        {},
+        metadata={"labels": {RECORD_LABEL: kind}},
+        data={},
     )
     if annotations:
         cluster.annotate_template("statefulsets.apps", name, **annotations)
@@ -47,7 +53,7 @@ def test_a_bad_rollout_is_aborted_and_not_undone_by_hand() -> None:
 def test_a_set_that_an_interrupted_resize_has_deleted() -> None:
     cluster = ScenarioCluster(2)
     name = cluster.statefulset()
-    meta = {"labels": {LABEL: "resize"}}
+    meta = {"labels": {RECORD_LABEL: "resize"}}
     cluster.create("configmaps", "v1", "ConfigMap", f"quorate-change-{name}", {}, metadata=meta, data={})
     cluster.client.delete("statefulsets.apps", NAMESPACE, name, propagation="Orphan")
     cluster.run(MINUTE)
