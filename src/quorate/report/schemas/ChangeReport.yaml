@@ -1,7 +1,7 @@
 description: The plan and result of rollout, resize, drain, or a subcommand of quorate claims.
 properties:
   change: {enum: [rollout, resize, drain, mark, unmark, backup, delete, restore-test], description: The type of change.}
-  objects: {items: {ref: object}, description: The StatefulSet, the nodes or the PVCs.}
+  objects: {items: {ref: object}, description: "The StatefulSet, the nodes or the PVCs."}
   live: {type: boolean, description: "False for manifests and dumps, where a change is only simulated."}
   state:
     enum: [done, planned, unneeded, in progress, paused, restorable, starts, refused, blocked, declined, stopped, failed, interrupted]
