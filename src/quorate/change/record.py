@@ -7,7 +7,7 @@ also locks out a second change.
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import cache
-from typing import TypeVar, get_origin, get_type_hints
+from typing import TypeVar, cast, get_origin, get_type_hints
 
 import orjson
 
@@ -55,7 +55,7 @@ def damaged(record: Obj) -> DamagedRecordError:
 
 def parse(change: type[C], record: Obj, part: Obj | None = None) -> C:
     """Return what the ConfigMap stores, or this part of it, as this dataclass. Raises DamagedRecordError."""
-    content, types = load(record) if part is None else part, _types_of(change)
+    content, types = load(record) if part is None else part, _types_of(cast(type, change))
     if not all(isinstance(value, types.get(name, object)) for name, value in content.items()):
         raise damaged(record)
     try:
