@@ -301,6 +301,56 @@ def test_a_forbidden_eviction_is_not_repeated() -> None:
     assert scene.world.now - began < 10 * SECOND
 
 
+@pytest.mark.parametrize("code", [404, 409])
+def test_an_eviction_that_keeps_failing_times_out(code: int) -> None:
+    answers = [RequestError("no", code)] * 40
+
+    class Failing(Writer):
+        def send(self, do: Any, *rest: Any) -> Obj:
+            if isinstance(do, Evict):
+                raise answers.pop()
+            return super().send(do, *rest)
+
+    scene = Scene()
+    scene.writer = Failing(scene.world)
+    assert "may be evicted" in scene.drain("node-0", timeout=20 * SECOND)["db-0"]
+
+
+@pytest.mark.parametrize("is_planned", [False, True])
+def test_a_pod_that_keeps_its_pvc_from_being_deleted_stays(is_planned: bool) -> None:
+    scene = Scene(leaders=["db-2"])
+    scene.after["evict db-0"] = lambda: scene.world.client().delete("persistentvolumeclaims", NAMESPACE, "data-db-1")
+    if is_planned:
+        scene.after.pop("evict db-0")()
+    assert "PVC data-db-1 is Terminating" in scene.drain(*BOTH)["db-1"]
+    assert (scene.steps_done, len(scene.plan.left)) == (["evict db-0"], is_planned)
+
+
+@pytest.mark.parametrize("partition", [0, 2])
+def test_it_waits_for_a_rollout_of_the_controller(partition: int) -> None:
+    scene, queue = Scene(), workload("StatefulSet", "queue", 3)
+    strategy = {"rollingUpdate": {"partition": partition}}
+    queue["spec"] |= {"podManagementPolicy": "Parallel", "minReadySeconds": 20, "updateStrategy": strategy}
+    probe = {"tcpSocket": {"port": 1}, "initialDelaySeconds": 25}
+    queue["spec"]["template"]["spec"]["containers"][0]["readinessProbe"] = probe
+    scene.add(queue)
+    members, patch = scene.watch("queue"), {"spec": {"template": {"metadata": {"annotations": {"a": "b"}}}}}
+    scene.world.client().patch("statefulsets.apps", NAMESPACE, "queue", patch)
+    assert scene.drain("node-0", timeout=5 * MINUTE) == {}
+    assert min(members) == 2
+
+
+def test_the_plan_names_a_missing_member_and_data_that_stays_behind() -> None:
+    scene = Scene()
+    scene.add(workload("StatefulSet", "pg", 1, "postgres:17", volumes=[{"name": "d", "hostPath": {"path": "/d"}}]))
+    scene.world.client().patch("pods", NAMESPACE, "db-2", {"metadata": {"finalizers": ["example.com/hold"]}})
+    scene.world.client().delete("pods", NAMESPACE, "db-2")
+    scene.world.run_for(MINUTE)
+    scene.prepare("node-0")
+    assert [ref.name for ref, _, reason in scene.plan.left if "db-2" in reason] == ["db-0"]
+    assert any("hostPath volumes of pg-0" in note for note in scene.plan.notes)
+
+
 def test_a_failed_switchover_leaves_the_leader_and_stops_no_other_group() -> None:
     scene = Scene(leaders=["db-0"], on={"act": lambda _: "refused"})
     scene.add(workload("StatefulSet", "queue", 2))

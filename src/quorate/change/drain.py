@@ -15,8 +15,8 @@ from quorate.change.gate import Gate
 from quorate.change.group_view import READ, GroupReader, GroupView
 from quorate.change.machine import Do, Done, Stop, SwitchOver, Wait, until_all
 from quorate.change.record import DamagedRecordError, kind_of
-from quorate.change.run import CONFLICT, NOT_FOUND, TEMPORARY, Event, Show, run
-from quorate.change.view import CONFIG_MAPS, SetView, record_ref
+from quorate.change.run import NOT_FOUND, TEMPORARY, Event, Show, run
+from quorate.change.view import CONFIG_MAPS, SetView, record_ref, revision_of
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, budgets_selecting, is_healthy
 from quorate.kube.clock import MINUTE, Duration
@@ -28,10 +28,20 @@ from quorate.kube.objects import (
     name_of,
     namespace_of,
     spec_of,
+    status_of,
     uid_of,
 )
-from quorate.kube.pod import condition, is_finished, is_ready, is_terminating, node_of
-from quorate.kube.stateful_sets import CLAIMS, PODS, RECORD_LABEL
+from quorate.kube.pod import claim_names, condition, is_finished, is_ready, is_terminating, node_of
+from quorate.kube.stateful_sets import (
+    CLAIMS,
+    PODS,
+    RECORD_LABEL,
+    is_on_delete,
+    is_unobserved,
+    ordinals,
+    partition_of,
+    pod_name,
+)
 from quorate.model.application import Application
 from quorate.model.command import kubectl, quorate
 from quorate.model.discovery import namespace_in
@@ -173,6 +183,28 @@ def change_in_progress(application: Application, evidence: Evidence) -> str:
                 f"a {kind_of(record)} of {ObjectRef.of(workload.obj).argument} is in progress: finish or abort it first"
             )
     return ""
+
+
+def dying_claim(pod: Obj, evidence: Evidence) -> str:
+    """Return why its eviction would delete a PVC, which only the pod keeps from that; "" if it would not."""
+    for name in claim_names(pod):
+        if is_terminating(evidence.get(CLAIMS, namespace_of(pod), name) or {"metadata": {}}):
+            return (
+                f"PVC {name} is Terminating, so evicting {name_of(pod)} would delete its data: back up the data, "
+                "then delete the pod yourself"
+            )
+    return ""
+
+
+def _is_rolling(application: Application) -> bool:
+    """Whether the controller of a StatefulSet is replacing pods. It heeds neither PDBs nor, if Parallel, evicted pods."""
+    revisions = {name_of(pod): revision_of(pod) for pod in pods_of(application)}
+    for obj in (w.obj for w in application.workloads if w.kind == "StatefulSet" and not is_on_delete(w.obj)):
+        new = status_of(obj).get("updateRevision")
+        names = (pod_name(name_of(obj), i) for i in ordinals(obj)[partition_of(obj) :])
+        if new and (is_unobserved(obj) or any(revisions.get(name, new) != new for name in names)):
+            return True
+    return False
 
 
 def switching_operator(application: Application) -> str:
@@ -346,11 +378,11 @@ class Drain:
         subject = self.evictions.get(uid) or ref
 
         def on_error(code: int, message: str) -> None:
-            if code in TEMPORARY and code != CONFLICT:
+            if code in (*TEMPORARY, NOT_FOUND):  # If the pod has gone or was replaced, the next round shows that.
                 self._steps[subject] = Wait(
                     f"until {ref.name} in {ref.namespace} may be evicted", self.timeout, detail=message
                 )
-            elif code not in (NOT_FOUND, CONFLICT):
+            else:
                 self.stays[uid] = message
 
         return Do(f"evict {ref.name} in {ref.namespace}", Evict(ref), uid, on_error=on_error)
@@ -403,6 +435,7 @@ class Drain:
             return None
         if reason := change_in_progress(application, evidence):
             return Stop(reason)
+        self.stays |= {uid_of(pod): why for pod in pods_of(application) if (why := dying_claim(pod, evidence))}
         queries = group.queries and self.record.options.exec is not False
         step: Step = self._until_back(application)
         if step is None:
@@ -430,7 +463,7 @@ class Drain:
             pod = application.pods.get(member.name)
             if pod is None or (self._is_new(pod) and not is_ready(pod) and not self._is_parked(pod)):
                 ref = ObjectRef.of(pod or member.workload.obj)
-                detail = (condition(pod or {}, "PodScheduled") or {}).get("message") or ""
+                detail = (condition(pod, "PodScheduled") or {}).get("message", "") if pod else "it has no pod"
                 return Wait(
                     f"until {name_of(pod) if pod else member.name} is ready",
                     self.timeout,
@@ -479,6 +512,8 @@ class Drain:
         unready = [name_of(other) for other in application.pods.values() if not is_healthy(other)]
         if is_ready(pod) and unready:
             return until(until_all(unready, "ready"), detail=f"the group cannot do without {name}")
+        if is_ready(pod) and _is_rolling(application):
+            return until(f"until the rollout of {application.name} is complete", detail="it also takes members down")
         if unclaimed := [claim for workload in application.workloads for claim in workload.unclaimed]:
             return until(f"until a pod uses PVC {join_words(unclaimed)}", detail="a member may be missing")
         if uid_of(pod) in self.pending and not application.is_single:

@@ -78,19 +78,21 @@ def make_plan(state: Evidence, run: Drain, place: Place, *, dry_run: bool = Fals
             plan.steps.append(f"other pods in {subject}: evict {some([*map(name_of, own)], 5)}")
         else:
             _plan_group(plan, subject, own, namespaces[subject.namespace])
-    if erased := [name_of(pod) for own in evicted.values() for pod in own if _empty_dirs(pod)]:
+    if erased := [name_of(pod) for own in evicted.values() for pod in own if _volumes(pod, "emptyDir")]:
         plan.notes.append(f"the data in the emptyDir volumes of {some(erased, 5)} is deleted")
     return plan
 
 
-def _empty_dirs(pod: Obj) -> list[str]:
-    return [volume["name"] for volume in spec_of(pod).get("volumes") or () if "emptyDir" in volume]
+def _volumes(pod: Obj, kind: str) -> list[str]:
+    return [volume["name"] for volume in spec_of(pod).get("volumes") or () if kind in volume]
 
 
 def _obstacles(pod: Obj, application: Application | None, state: Evidence, options: DrainOptions) -> Iterator[str]:
     """Yield why the pod must not be evicted, wherever it could start."""
     if drain.is_lost(state.get("nodes", "", node_of(pod)) or {}):
         yield drain.LOST
+    if reason := drain.dying_claim(pod, state):
+        yield reason
     if copied := labels_of(pod).get(OF_SET):
         yield f"it copies data for a resize of statefulset/{copied}: finish or abort that first"
     if controller_of(pod) is None:
@@ -108,7 +110,7 @@ def _obstacles(pod: Obj, application: Application | None, state: Evidence, optio
                     f"PodDisruptionBudget {budget.name} never allows an eviction ({budget.summary}). Change it, or add "
                     "--ignore-simulation if an operator moves the pod when an eviction is tried"
                 )
-    if (names := _empty_dirs(pod)) and not options.delete_emptydir_data:
+    if (names := _volumes(pod, "emptyDir")) and not options.delete_emptydir_data:
         yield f"the data in its emptyDir {join_words(names)} would be deleted. To accept that, add --delete-emptydir-data"
 
 
@@ -161,6 +163,8 @@ def _plan_group(plan: Plan, application: Application, pods: Sequence[Obj], evide
     plan.notes += [f"{ref.full_name}: {note}" for note in first.notes_for(dry_run=plan.is_dry_run)]
     if len(application.up) == application.replicas:  # Otherwise the drain waits, and the reason is not an outage.
         plan.notes += filter(None, (application.can_lose([name_of(pod)], budgets=False).reason for pod in pods))
+    if application.holds_data and (local := [name_of(pod) for pod in pods if _volumes(pod, "hostPath")]):
+        plan.notes.append(f"data in the hostPath volumes of {join_words(local)} does not move to another node")
     step = run.step_of_group(group)
     if isinstance(step, Stop) or (isinstance(step, Wait) and step.detail):
         plan.left += [(ObjectRef.of(pod), node_of(pod), drain.reason_of(step)) for pod in pods]
