@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 from functools import partial
+from typing import Any
 
 from quorate.change import guards
 from quorate.change.first_answers import FirstAnswers
@@ -40,7 +41,7 @@ def run_scale(change: LiveChange, verb: str, replicas: int, options: ResizeOptio
         return change.refuse_second()
     first = change.ask_first(options) if view.obj is not None else FirstAnswers()
     if verb:
-        fields = {"ignored": list(options.ignore_problem)} if options.ignore_problem else {}
+        fields: dict[str, Any] = {"ignored": list(options.ignore_problem)} if options.ignore_problem else {}
         resume = partial(steps.go_on, **fields) if fields else None
         return start(partial(steps.abort, **fields) if verb == "abort" else resume, (), group=first.group)
     size = len(view.members)
