@@ -28,6 +28,7 @@ pytestmark = pytest.mark.lab  # for its StorageClasses
 SINGLE, ZONAL = "postgresql-single", "topology-aware"
 MOVE = ("--storage-class", ZONAL)
 SLOW_MOVE = (*MOVE, "--copy-image", SLOW_RSYNC)
+LIMITED_MOVE = ("--storage-class", "limited", "--storage", "160Mi", "--copy-image", SLOW_RSYNC)
 
 
 class Resize(subprocess.Popen):
@@ -211,15 +212,17 @@ def test_a_group_with_moved_members_is_aborted_or_resumed_after_a_kill(cluster: 
 def test_a_full_volume_stops_the_move_before_the_member(single: Database) -> None:
     uid = single.get("pod", "pg-0")["metadata"]["uid"]
     with aborted(single, "a full volume"):
-        assert "No space left on device" in resize(single, "--storage-class", "limited", "--storage", "40Mi", code=1)
+        assert "does not fit into 40Mi" in resize(single, "--storage-class", "limited", "--storage", "40Mi", code=1)
+        with resizing(single, *LIMITED_MOVE, code=1) as process:
+            waste = "cd /new/data; mkdir lost+found; cat /dev/zero >lost+found/waste || true"  # rsync leaves it there
+            single.exec(name_of(copying(single, "first")), "sh", "-ec", waste)
+        assert "No space left on device" in process.output
     assert single.get("pod", "pg-0")["metadata"]["uid"] == uid
 
 
 def test_data_that_outgrows_the_volume_between_the_copies_stays_on_the_old_one(single: Database) -> None:
     with aborted(single, "outgrown between the copies"):
-        with resizing(
-            single, "--storage-class", "limited", "--storage", "160Mi", "--copy-image", SLOW_RSYNC, code=-9
-        ) as process:
+        with resizing(single, *LIMITED_MOVE, code=-9) as process:
             copying(single, "first")
             process.kill()
         single.kubectl("wait", "--for=condition=Complete", "jobs", "--all", "--timeout=3m")
