@@ -211,6 +211,11 @@ RECORD = {"name": "quorate-change-x", "namespace": NAMESPACE, "labels": {"quorat
             "emptyDir tmp",
             "delete_emptydir_data",
         ),
+        (
+            [workload("StatefulSet", "x", 1, "postgres:17", volumes=[{"name": "d", "hostPath": {"path": "/d"}}])],
+            "hostPath d does not move",
+            "delete_emptydir_data",
+        ),
         ([workload("Deployment", "x", nodeSelector={HOST: "node-0"})], "cannot start on another node", "allow_pending"),
         (
             [workload("StatefulSet", "x", nodeSelector={HOST: "node-0"})],
@@ -348,7 +353,7 @@ def test_the_plan_names_a_missing_member_and_data_that_stays_behind() -> None:
     scene.world.run_for(MINUTE)
     scene.prepare("node-0")
     assert [ref.name for ref, _, reason in scene.plan.left if "db-2" in reason] == ["db-0"]
-    assert any("hostPath volumes of pg-0" in note for note in scene.plan.notes)
+    assert [ref.name for ref, _, reason in scene.plan.left if "hostPath d does not move" in reason] == ["pg-0"]
 
 
 def test_a_failed_switchover_leaves_the_leader_and_stops_no_other_group() -> None:

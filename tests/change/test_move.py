@@ -7,7 +7,18 @@ from functools import cache, partial
 from typing import Any
 
 import pytest
-from tests.change.cluster import NAME, NAMESPACE, Writer, go_on, identities, send, start, view, world_with_set
+from tests.change.cluster import (
+    NAME,
+    NAMESPACE,
+    Writer,
+    go_on,
+    identities,
+    send,
+    start,
+    statefulset,
+    view,
+    world_with_set,
+)
 from tests.change.disks import Disks
 from tests.change.group import Group, reports
 
@@ -16,10 +27,11 @@ from quorate.change.copy_jobs import PURPOSE
 from quorate.change.machine import Begin, Done, Stop
 from quorate.change.move import Move
 from quorate.change.rebind import HELD
-from quorate.change.trial import begin_and_run
+from quorate.change.trial import begin_and_run, hold
 from quorate.diagnose.api import DiagnosisRequest, Target, diagnose_world
-from quorate.kube.claims import affinity_expressions
+from quorate.kube.claims import affinity_expressions, storage_class_name
 from quorate.kube.clock import MINUTE
+from quorate.kube.objects import name_of
 from quorate.model.claim_usage import KEPT
 from quorate.model.fix import Create
 from quorate.simulator.nodes.csi.driver import FAULT
@@ -216,10 +228,6 @@ def test_a_stopped_member_returns_when_another_is_lost() -> None:
 def test_an_interrupt_leaves_no_member_stopped(step: str, is_moved: bool) -> None:
     disks = settled(1)
     before = disks.volume_of("data-db-0")
-
-    def interrupt() -> None:
-        raise KeyboardInterrupt
-
     with pytest.raises(KeyboardInterrupt):
         run_until(disks, moving(), step, interrupt)
     disks.world.run_for(MINUTE)
@@ -331,3 +339,83 @@ def test_diagnose_says_who_keeps_a_pod_stopped(target: Target) -> None:
         [diagnosis] = diagnose_world(disks.world, DiagnosisRequest(((target, None),), NAMESPACE)).diagnoses
         assert diagnosis.first.sentence.endswith("and keeps db-0 stopped")
         assert "quorate resize resume statefulset/db -n shop" in diagnosis.first.advice.title
+
+
+def with_two_templates(storage_class: str = "standard") -> Disks:
+    data = statefulset()["spec"]["volumeClaimTemplates"][0]
+    spec = {**data["spec"], "storageClassName": storage_class}
+    templates = [{"metadata": {"name": name}, "spec": spec} for name in ("data", "wal")]
+    return Disks(world_with_set(replicas=1, volumeClaimTemplates=templates))
+
+
+def interrupt() -> None:
+    raise KeyboardInterrupt
+
+
+def test_an_abort_of_a_swap_that_is_interrupted_after_any_write_loses_nothing() -> None:
+    before = volumes_of(settled(1))
+    states = map(pickle.loads, killed_after_each_write(settled(1), moving()))
+    swapped = next(disks for disks in states if disks.volume_of("data-db-0") not in ("", *before.values()))
+    swapped.world.run_for(MINUTE)
+    for disks in map(pickle.loads, killed_after_each_write(swapped, resize.abort)):
+        assert not hold(Writer(disks.world), view(disks.world), resize.MACHINE)
+        disks.world.run_for(MINUTE)
+        assert isinstance(go_on(disks.world, resize.MACHINE), Done)
+        check_ended(disks, "standard")
+        assert [*map(name_of, disks.world.reader.list(VOLUMES, None))] == [*before.values()]
+
+
+@pytest.mark.parametrize("step", ["stop db-0", "record that db-0 has the volumes"])
+def test_a_pvc_that_is_deleted_while_its_member_is_stopped_comes_back(step: str) -> None:
+    disks = settled(1)
+    run_until(disks, moving(), step, partial(disks.world.client().delete, CLAIMS, NAMESPACE, "data-db-0"))
+    disks.world.run_for(MINUTE)
+    assert (view(disks.world).unready([0]), disks.faults) == ([], [])
+    assert isinstance(go_on(disks.world, resize.MACHINE), Done)
+    check_ended(disks, FAST)
+
+
+def test_an_abort_does_not_need_the_swap_to_succeed() -> None:
+    disks = with_two_templates()
+    world, before, classes = disks.world, volumes_of(disks), {"data": FAST, "wal": FAST}
+    begin = partial(resize.begin, sizes={}, fields={}, move=asdict(Move(classes)))
+    mount = {"name": "wal", "persistentVolumeClaim": {"claimName": "wal-db-0"}}
+    spec = {"containers": [{"name": "backup", "image": "backup:1"}], "volumes": [mount], "nodeSelector": {"no": "ne"}}
+    backup = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "backup", "namespace": NAMESPACE}, "spec": spec}
+    result = run_until(disks, begin, "delete PVC data-db-0", partial(world.client().create, "pods", backup))
+    assert "may stay stopped" in result.reason
+    send(world, resize.abort)
+    assert isinstance(go_on(world, resize.MACHINE), Done)
+    world.run_for(MINUTE)
+    assert (volumes_of(disks), view(world).unready([0]), disks.faults) == (before, [], [])
+
+
+def test_a_move_whose_record_is_deleted_is_not_done() -> None:
+    disks = settled(1)
+    begin = partial(resize.begin, sizes={}, fields={}, move=asdict(Move({"data": FAST})))
+    remove = partial(disks.world.client().delete, "configmaps", NAMESPACE, "quorate-change-db")
+    assert isinstance(run_until(disks, begin, "start copying", remove), Stop)
+
+
+def test_a_member_is_not_stopped_for_a_volume_that_is_out_of_reach_of_its_others() -> None:
+    disks = with_two_templates(FAST)
+    world, pods = disks.world, identities(disks.world, "pods")
+    zone = affinity_expressions(world.get(VOLUMES, "", disks.volume_of("wal-db-0")))[0]
+    other = {"key": zone["key"], "values": ["zone-a" if zone["values"] != ["zone-a"] else "zone-b"]}
+    fields = {"volumeBindingMode": "Immediate", "allowedTopologies": [{"matchLabelExpressions": [other]}]}
+    classes = "storageclasses.storage.k8s.io"
+    world.client().create(classes, {**world.get(classes, "", FAST), "metadata": {"name": "far"}, **fields})
+    assert "PVC wal-db-0" in start(world, moving("far"), resize.MACHINE).reason
+    assert pods.items() <= identities(world, "pods").items()
+
+
+def test_a_class_in_the_beta_annotation_is_moved_and_restored() -> None:
+    data = statefulset()["spec"]["volumeClaimTemplates"][0]
+    meta = {"name": "data", "annotations": {"volume.beta.kubernetes.io/storage-class": FAST}}
+    disks = Disks(world_with_set(replicas=1, volumeClaimTemplates=[{**data, "metadata": meta}]))
+    last = pickle.loads(killed_after_each_write(disks, moving("standard"))[-1])
+    send(last.world, resize.abort)
+    assert isinstance(go_on(last.world, resize.MACHINE), Done)
+    for seen, name in ((view(disks.world), "standard"), (view(last.world), FAST)):
+        claims = (seen.claims["data-db-0"], *seen.obj["spec"]["volumeClaimTemplates"])
+        assert list(map(storage_class_name, claims)) == [name, name]

@@ -122,7 +122,10 @@ def test_a_quota_needs_room_for_one_more_volume(cluster: Cluster, capsys: pytest
     )
     cluster.advance("1m")
     code, report = resize(cluster, capsys, "--storage-class", "retained", "--dry-run")
-    assert (code, report["notes"]) == (1, [])
+    assert (code, [note.partition(":")[0] for note in report["notes"]]) == (
+        1,
+        ["raise the quota for the time of the change"],
+    )
     assert "exceeded quota: disks" in report["result"]
     code, report = resize(cluster, capsys, "--storage-class", "retained", "--storage", "500Mi", "--dry-run")
     assert (code, report["plan"]["restarted"]) == (0, ["db-0"])

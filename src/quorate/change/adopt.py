@@ -148,8 +148,6 @@ def _objections(view: SetView, writer: ClusterWriter, old: Sequence[Obj]) -> Ite
 
 
 def _notes(obj: Obj, is_renamed: bool) -> Iterator[str]:
-    yield "all pods stop together. If this command is interrupted, they stay stopped until you resume or abort"
-    yield "what was written since the rename is only on the present volumes. They are kept, but nothing is merged"
     software = Application([Workload(obj)]).software
     if is_renamed and (software.members.rename or software.members.remove_first):
         yield (
@@ -157,6 +155,8 @@ def _notes(obj: Obj, is_renamed: bool) -> Iterator[str]:
             "not find its peers or its data until you change them as its manual says. Giving the StatefulSet its former "
             "name again avoids that"
         )
+    yield "all pods stop together. If this command is interrupted, they stay stopped until you resume or abort"
+    yield "what was written since the rename is only on the present volumes. They are kept, but nothing is merged"
 
 
 def decide(view: SetView) -> Decision:

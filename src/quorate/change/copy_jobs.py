@@ -29,7 +29,7 @@ from quorate.kube.objects import (
     status_of,
     uid_of,
 )
-from quorate.kube.pod import condition, is_finished, is_ready, node_of
+from quorate.kube.pod import condition, is_finished, is_ready, node_of, phase
 from quorate.kube.selectors import REQUIRED
 from quorate.model.command import describe
 from quorate.model.fix import Create, ObjectRef
@@ -205,6 +205,11 @@ class Copy:
             return Wait(f"until the data of {name_of(self.pod)} is copied", 48 * HOUR, is_brief=self.kind == "final")
         if ended and all(ended):
             return Wait(f"until {ref.argument} is complete", is_brief=True)
+        if pod is not None and phase(pod) == "Running":
+            node = f"see {describe('node', node_of(pod))}"
+            return Wait(
+                f"until {ref.argument} is ready", 2 * MINUTE, node, detail="its node may be lost", is_brief=True
+            )
         problem = why_down(pod) or (condition(pod, "PodScheduled") or {}).get("message") if pod else "it has no pod"
         hint = (
             "to use another image, pass --copy-image"

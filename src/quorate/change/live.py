@@ -25,7 +25,7 @@ from quorate.kube.objects import uid_of
 from quorate.kube.stateful_sets import ordinals
 from quorate.kube.times import human_duration
 from quorate.kube.versions import out_of_range, parse_version
-from quorate.model.command import Command, get
+from quorate.model.command import Command, describe, get
 from quorate.model.fix import ObjectRef
 from quorate.model.redaction import sanitize
 from quorate.model.target import TargetError
@@ -77,11 +77,13 @@ class LiveChange:
             return GroupReader(self.writer, simulated_members(self.writer.world))
         return GroupReader(self.writer, Members.of(self.cluster))
 
-    def ask_first(self, options: MemberOptions, recorded: Recorded | None = None) -> FirstAnswers:
-        """Query the members before the plan. A change in progress goes on as `recorded`."""
+    def ask_first(
+        self, options: MemberOptions, recorded: Recorded | None = None, pods: Collection[str] | None = None
+    ) -> FirstAnswers:
+        """Query the members before the plan. A change in progress goes on as `recorded`. `pods`: those that restart."""
         with progress() as report:
             report("querying the members")
-            return ask_first(self.groups, self.view, options, recorded)
+            return ask_first(self.groups, self.view, options, recorded, pods)
 
     def next_step(self, queries: bool | None = None) -> Do | Wait | Check | SwitchOver | Act | WhichNodes | Stop | Done:
         """Return what the change in progress would do now. With `queries` False no member is queried for that."""
@@ -170,7 +172,9 @@ class LiveChange:
         )
 
     def _doubts(self, stop: Stop) -> list[str]:
-        """Return a note on what the simulation cannot know, unless the API server has refused a write."""
+        """Return a note on how to go on after a simulation that has failed."""
+        if "exceeded quota" in stop.reason:
+            return [f"raise the quota for the time of the change: {describe('resourcequota', n=self.view.namespace)}"]
         if stop.is_refusal:
             return []
         classes = self.writer.list_if_allowed(STORAGE_CLASSES, "")

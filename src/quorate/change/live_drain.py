@@ -19,7 +19,7 @@ from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, Budget, budgets_selecting
 from quorate.kube.claims import CLAIMS, VOLUMES
 from quorate.kube.objects import controller_of, labels_of, name_of, namespace_of, spec_of, uid_of
-from quorate.kube.pod import is_ready, is_terminating, node_of
+from quorate.kube.pod import claim_names, is_ready, is_terminating, node_of
 from quorate.kube.stateful_sets import PODS
 from quorate.kube.times import time_text
 from quorate.model.application import Application
@@ -67,6 +67,13 @@ def make_plan(state: Evidence, run: Drain, place: Place, *, dry_run: bool = Fals
         if reason := busy or next(_obstacles(pod, application, state, options), ""):
             run.stays[uid_of(pod)] = reason
     plan.notes += _simulate(state, run, place, [pod for pod in pods if uid_of(pod) not in run.stays])
+    for pod in (pod for pod in pods if uid_of(pod) not in (*run.stays, *run.pending) and not is_terminating(pod)):
+        if (owner := owners.get(uid_of(pod))) and owner.holds_data and (names := _data_on_host(pod)):
+            lost = f"the data in its hostPath {join_words(names)} does not move to another node"
+            if options.delete_emptydir_data:
+                plan.notes.append(f"{name_of(pod)}: {lost}")
+            else:
+                run.stays[uid_of(pod)] = f"{lost}. To accept that, add --delete-emptydir-data"
     plan.left += [(ObjectRef.of(pod), node_of(pod), run.stays[uid_of(pod)]) for pod in pods if uid_of(pod) in run.stays]
     evicted: dict[Application | str, list[Obj]] = defaultdict(list)
     for pod in (pod for pod in pods if uid_of(pod) not in run.stays):
@@ -78,9 +85,21 @@ def make_plan(state: Evidence, run: Drain, place: Place, *, dry_run: bool = Fals
             plan.steps.append(f"other pods in {subject}: evict {some([*map(name_of, own)], 5)}")
         else:
             _plan_group(plan, subject, own, namespaces[subject.namespace])
-    if erased := [name_of(pod) for own in evicted.values() for pod in own if _volumes(pod, "emptyDir")]:
-        plan.notes.append(f"the data in the emptyDir volumes of {some(erased, 5)} is deleted")
+    plan.notes += _notes_on_losses([pod for own in evicted.values() for pod in own])
     return plan
+
+
+def _notes_on_losses(pods: Sequence[Obj]) -> Iterator[str]:
+    for kind in ("emptyDir", "ephemeral"):
+        if names := [name_of(pod) for pod in pods if _volumes(pod, kind)]:
+            yield f"the data in the {kind} volumes of {some(names, 5)} is deleted"
+    if names := [name_of(pod) for pod in pods if (controller_of(pod) or {}).get("kind") == "Job"]:
+        yield f"the Job of {some(names, 5)} is interrupted: it starts again, or fails if its backoffLimit is reached"
+
+
+def _data_on_host(pod: Obj) -> list[str]:
+    """Beside a PVC a hostPath is usually the time zone or a kernel setting."""
+    return [] if claim_names(pod) else _volumes(pod, "hostPath")
 
 
 def _volumes(pod: Obj, kind: str) -> list[str]:
@@ -110,8 +129,9 @@ def _obstacles(pod: Obj, application: Application | None, state: Evidence, optio
                     f"PodDisruptionBudget {budget.name} never allows an eviction ({budget.summary}). Change it, or add "
                     "--ignore-simulation if an operator moves the pod when an eviction is tried"
                 )
-    if (names := _volumes(pod, "emptyDir")) and not options.delete_emptydir_data:
-        yield f"the data in its emptyDir {join_words(names)} would be deleted. To accept that, add --delete-emptydir-data"
+    for kind in () if options.delete_emptydir_data else ("emptyDir", "ephemeral"):
+        if names := _volumes(pod, kind):
+            yield f"the data in its {kind} {join_words(names)} would be deleted. To accept that, add --delete-emptydir-data"
 
 
 def _selects_role(budget: Obj, application: Application) -> bool:
@@ -163,8 +183,6 @@ def _plan_group(plan: Plan, application: Application, pods: Sequence[Obj], evide
     plan.notes += [f"{ref.full_name}: {note}" for note in first.notes_for(dry_run=plan.is_dry_run)]
     if len(application.up) == application.replicas:  # Otherwise the drain waits, and the reason is not an outage.
         plan.notes += filter(None, (application.can_lose([name_of(pod)], budgets=False).reason for pod in pods))
-    if application.holds_data and (local := [name_of(pod) for pod in pods if _volumes(pod, "hostPath")]):
-        plan.notes.append(f"data in the hostPath volumes of {join_words(local)} does not move to another node")
     step = run.step_of_group(group)
     if isinstance(step, Stop) or (isinstance(step, Wait) and step.detail):
         plan.left += [(ObjectRef.of(pod), node_of(pod), drain.reason_of(step)) for pod in pods]

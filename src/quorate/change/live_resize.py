@@ -84,9 +84,11 @@ def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
         nodes = change.writer.list_if_allowed("nodes", "")
         zones = move_guards.choose_zones(view, options.zone, nodes)
         move = Move(classes, sizes, zones, options.method, **options.of_move)
-        moves = bool(move.pending(view))
+        moves = [view.members[ordinal] for ordinal in move.pending(view)]
         guards.check_classes(change.writer, fields)
         added = guards.choose_volumes(view, obj, options.volumes) if options.volumes else []
+        if added and moves:
+            raise RefusedError("--add-claim cannot be combined with a move: make one change after the other")
         if not claims_only:
             if not options.committed:
                 how = "commit these fields there first, then add --committed"
@@ -96,7 +98,7 @@ def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
             return change.end("unneeded", f"{view.ref.argument} already has these values: nothing to change")
         if not claims_only and not options.ignore_cordons:
             check_drains(view, nodes)
-        first = change.ask_first(options) if added or moves else FirstAnswers()
+        first = change.ask_first(options, pods=moves or None) if added or moves else FirstAnswers()
         check_group(view, first.group, options.ignore_problem)
         of_move, about_move = _plan_move(change, move, first.group, nodes) if moves else ({}, [])
     except RefusedError as error:
@@ -108,6 +110,7 @@ def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
         *guards.notes_on_driver(view, obj, {} if moves else sizes),
         *guards.notes_on_owner(obj),
         *first.notes_for(dry_run=options.dry_run),
+        *["after the last step the change can no longer be aborted"] * (not claims_only),
     )
     begin = partial(
         machine.begin,

@@ -20,6 +20,7 @@ from quorate.change.rebind import (
     Found,
     bind,
     is_held,
+    is_tied,
     manifest_of_claim,
     release,
     set_policy,
@@ -52,18 +53,16 @@ from quorate.kube.objects import (
     with_spec,
     without,
 )
-from quorate.kube.pod import node_of
+from quorate.kube.pod import claim_names, is_finished, node_of
 from quorate.kube.quantity import compare, value
 from quorate.kube.selectors import node_selector_matches
 from quorate.kube.stateful_sets import min_ready_seconds, pod_name, template_names
 from quorate.kube.volume_snapshots import GROUP, KIND, SNAPSHOTS
-from quorate.model.claim_usage import COPY_OF
+from quorate.model.claim_usage import COPY_OF, STAGED
 from quorate.model.command import get, quorate
-from quorate.model.events import created_at
+from quorate.model.events import created_at, deleted_at
 from quorate.model.fix import Create, ObjectRef
 
-STAGED = "quorate-move-"
-"""Before the name of a PVC: that of the new volume while it is filled."""
 RSYNC, CLONE, SNAPSHOT, REBUILD = "rsync", "clone", "snapshot", "rebuild"
 DISCARD = "discard"
 """The method by which a member that does not start gets its old volume back as it is."""
@@ -173,14 +172,11 @@ def hold(view: SetView) -> Decision | None:
 def notes_on_result(view: SetView, *, is_aborted: bool) -> Iterator[str]:
     """Yield what is left when the move has ended."""
     moved = [MemberMove(**turn) for turn in move_of(view).moved]
-    old = [f"pv/{volume_name(claim)}" for turn in moved for claim in turn.source.values()]
     if is_aborted and moved:
         yield f"on their new volumes: {', '.join(pod_name(view.name, turn.ordinal) for turn in moved)}"
-    if old:
-        deletion = quorate("claims", "delete", *old, n=view.namespace)
-        yield f"the old volumes are kept with the policy Retain, and still cost money. When you no longer need them:\n{deletion}"
-    if is_aborted and move_of(view).policies:
-        yield f"new volumes that a member has had are kept: {quorate('claims', n=view.namespace)}"
+    if moved or (is_aborted and move_of(view).policies):
+        which = "volumes that a member has left" if is_aborted else "old volumes"
+        yield f"the {which} are kept, and cost money until you delete them: {quorate('claims', n=view.namespace)}"
 
 
 @dataclass(frozen=True)
@@ -282,8 +278,9 @@ class _Moving:
     def _until_back(self) -> Wait | None:
         """An abort waits for a member that it has just started, but not for one that has other trouble."""
         view = self.view
-        if view.away(view.members) and all(not is_terminating(pod) for pod in view.pods.values()):
-            return Wait(until_all(view.unready(view.members), "ready"), 2 * MINUTE, view.diagnose_hint())
+        pods = (pod for pod in view.pods.values() if not is_finished(pod))
+        if view.away(view.members) and all(view.now < (deleted_at(pod) or view.now) + MINUTE for pod in pods):
+            return Wait(until_all(view.unready(view.members), "ready"), PATIENCE, view.diagnose_hint())
         young = [i for i in view.members if i in view.pods and view.now - (created_at(view.pods[i]) or 0) < 2 * MINUTE]
         return Wait(until_all(unready, "ready")) if (unready := view.unready(young)) else None
 
@@ -291,7 +288,9 @@ class _Moving:
         """Return the request for what a turn is about."""
         view, turn = self.view, MemberMove(**self.move.turn)
         claims = [*turn.source.values(), *turn.target.values(), *map(_staged, turn.target.values())]
-        node = node_of(view.pods.get(turn.ordinal, {"spec": {}}))
+        pod = view.pods.get(turn.ordinal, {"metadata": {"name": ""}, "spec": {}})
+        claims += filter(None, map(view.claims.get, claim_names(pod)))
+        node = node_of(pod)
         refs = [*volumes_for(view, claims), *job_refs(view), *[ObjectRef("Node", "", node)] * bool(node)]
         if turn.method == SNAPSHOT and turn.phase == "copy":
             refs += (_snapshot_ref(claim) for claim in turn.source.values())
@@ -344,9 +343,18 @@ class _MemberMoving:
         step = self._swap(is_left=True) if self.turn.phase == "swap" else self._let_go()
         return step or Done("held")
 
-    def _let_go(self) -> Do | None:
-        volume = "new" if (self.turn.phase == "start") != self.turn.is_back else "old"
+    def _let_go(self) -> Do | Wait | Stop | None:
+        """A stopped member starts only on the volumes that count, also if another client has deleted their PVCs."""
+        is_moved = self.turn.phase == "start"
+        if is_held(self.pod) and (step := self._bind(self.turn.target if is_moved else self.turn.source)):
+            return step
+        volume = "new" if is_moved != self.turn.is_back else "old"
         return release(self.pod, f"start {self.name} on its {volume} volume") or remove_jobs(self.view, self.found)
+
+    def _bind(self, claims: Mapping[str, Obj]) -> Do | Wait | Stop | None:
+        steps = (bind(self.view, claim, self.found, self.why_kept) for claim in claims.values())
+        step = next(filter(None, steps), None)
+        return step and (remove_jobs(self.view, self.found) or step)
 
     def _give_up(self) -> Do:
         """Remove the copy. The volume of a reverse turn stays, as it is set to Retain."""
@@ -446,6 +454,11 @@ class _MemberMoving:
         is_remote = zone not in ("", labels_of(node).get(ZONE)) or not all(
             node_selector_matches(p, node) for p in places if p
         )
+        if is_remote and (tied := next(self._tied_claims(pod), "")):
+            return Stop(
+                f"the new volume of {self.name} is not in reach of {name_of(node)}, and PVC {tied} ties the pod to that place: "
+                "abort, and use a StorageClass with WaitForFirstConsumer, or move that PVC too"
+            )
         back = " back" * turn.is_back
         summary = {
             "prepare": f"mount the new volume of {self.name} once",
@@ -458,6 +471,12 @@ class _MemberMoving:
             return copy.next_step(summary) or then()
 
         return Read([secret_ref(self.view)] * (is_remote and kind != "prepare"), step)
+
+    def _tied_claims(self, pod: Obj) -> Iterator[str]:
+        """Yield the member's PVCs that do not move, and that only some nodes can mount."""
+        for name in sorted({*claim_names(pod)} & {*self.view.claims} - {*map(name_of, self.turn.source.values())}):
+            if is_tied(self.found.get(volume_ref(volume_name(self.view.claims[name]))) or {"spec": {}}):
+                yield name
 
     def _stop(self, pod: Obj, group: GroupView) -> Do | Wait | SwitchOver | Stop:
         if step := self.moving.gate(group).before_restart(self.name):
@@ -488,18 +507,17 @@ class _MemberMoving:
     # -- swap and start
 
     def _swap(self, *, is_left: bool = False) -> Decision:
-        view, turn, save = self.view, self.turn, self.moving.save
+        turn, save = self.turn, self.moving.save
         is_stopped = self.pod is not None and is_held(self.pod) and uid_of(self.pod) == turn.pod
+        # As long as it has not run on the new volumes, the old ones still have everything.
+        if is_stopped and self.is_unwanted and not turn.is_back and (step := self._bind(turn.source)):
+            return step
         if self._has(turn.source) and (is_left or self.is_unwanted or not is_stopped):
             return save(f"the copy of pod {turn.pod} does not count", replace(turn, phase="copy"))
         if not is_stopped and not self._has(turn.target):
             return self._recapture()
-        steps = (bind(view, claim, self.found, self.why_kept) for claim in turn.target.values())
-        step = remove_jobs(view, self.found) or next((one for one in steps if one), None)
-        if is_stopped and self.is_unwanted and not turn.is_back and not isinstance(step, Do | Wait):
-            # It has not run on the new volume, so the old one still has everything.
-            return save(f"{self.name} returns at once", turn.reversed(method=DISCARD))
-        return step or save(f"{self.name} has the volumes of pod {turn.pod}'s copy", replace(turn, phase="start"))
+        done = save(f"{self.name} has the volumes of pod {turn.pod}'s copy", replace(turn, phase="start"))
+        return self._bind(turn.target) or done
 
     def _recapture(self) -> Decision:
         """Someone has removed the finalizer in the middle of the swap, so the member may have started on other volumes."""

@@ -11,13 +11,12 @@ from quorate.change.gate import can_switch_over
 from quorate.change.group_view import GroupView
 from quorate.change.machine import RefusedError
 from quorate.change.move import CLONE, REBUILD, RSYNC, SNAPSHOT, Move
-from quorate.change.rebind import volume_ref
+from quorate.change.rebind import is_tied, volume_ref
 from quorate.change.view import SetView
 from quorate.kube import Obj
 from quorate.kube.claims import (
     NO_PROVISIONER,
     STORAGE_CLASSES,
-    affinity_expressions,
     driver_of,
     is_fully_bound,
     requested_storage,
@@ -168,7 +167,7 @@ def _objections(view: SetView, move: Move, one: Moved) -> Iterator[str]:
         yield f"PVC {name} has no StorageClass that could create its new volume: add --storage-class"
     elif name_of(one.pod) in move.zones and not waits_for_consumer(one.new_class):
         yield f"StorageClass {class_name} chooses the zone itself: add --storage-class with one that has WaitForFirstConsumer"
-    elif name_of(one.pod) in move.zones and class_name == storage_class_name(one.claim) and not _is_tied(one.volume):
+    elif name_of(one.pod) in move.zones and class_name == storage_class_name(one.claim) and not is_tied(one.volume):
         yield f"the volume of PVC {name} is not tied to a zone or a node: to move the pod, give it a nodeSelector"
     if move.method in (CLONE, SNAPSHOT) and not one.can_be_cloned:
         yield f"--method {move.method} cannot give PVC {name} another driver or a smaller size: use --method rsync"
@@ -179,10 +178,6 @@ def _is_applied(claim: Obj) -> bool:
     return any(
         entry.get("operation") == "Apply" for entry in claim["metadata"].get("managedFields") or ()
     ) or LAST_APPLIED in annotations_of(claim)
-
-
-def _is_tied(volume: Obj) -> bool:
-    return any(not expression["key"].endswith("/region") for expression in affinity_expressions(volume))
 
 
 def _against_rebuild(view: SetView, moved: Sequence[Moved], group: GroupView) -> Iterator[str]:
@@ -220,7 +215,7 @@ def notes_on_move(view: SetView, move: Move, moved: Sequence[Moved], nodes: Sequ
         zones = {name_of(node): labels_of(node).get(ZONE, "") for node in nodes}
         after = Counter(move.zones.get(name_of(pod)) or zones.get(node_of(pod)) for pod in view.pods.values())
         if (most := after.most_common(1)[0])[1] * 2 > len(view.members):
-            yield f"afterwards {most[1]} of {len(view.members)} members are in zone {most[0]}, and fail with it"
+            yield f"afterwards {most[1]} of {len(view.members)} members are in zone {most[0]}: if it fails, so does their quorum"
     if any((one.new_class or {}).get("provisioner") == NO_PROVISIONER for one in moved):
         yield "the new class has no provisioner: each member needs an available PersistentVolume of it"
 

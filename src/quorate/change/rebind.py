@@ -10,7 +10,15 @@ from collections.abc import Iterable, Mapping
 from quorate.change.machine import Do, Stop, Wait
 from quorate.change.view import SetView
 from quorate.kube import Obj
-from quorate.kube.claims import CLAIM_PROTECTION, annotation, is_fully_bound, reclaim_policy, volume_name
+from quorate.kube.claims import (
+    CLAIM_PROTECTION,
+    affinity_expressions,
+    annotation,
+    is_fully_bound,
+    reclaim_policy,
+    storage_class_name,
+    volume_name,
+)
 from quorate.kube.clock import MINUTE
 from quorate.kube.objects import (
     annotations_of,
@@ -21,6 +29,7 @@ from quorate.kube.objects import (
     name_of,
     namespace_of,
     non_empty,
+    status_of,
     uid_of,
     without,
 )
@@ -44,6 +53,11 @@ def volume_ref(name: str) -> ObjectRef:
 def is_held(pod: Obj | None) -> bool:
     """Whether the pod is stopping or has stopped, and is not replaced."""
     return pod is not None and is_terminating(pod) and HELD in finalizers_of(pod)
+
+
+def is_tied(volume: Obj) -> bool:
+    """Whether only the nodes of a zone, or fewer, can mount it."""
+    return any(not expression["key"].endswith("/region") for expression in affinity_expressions(volume))
 
 
 def stop(pod: Obj) -> Do | Wait | None:
@@ -76,6 +90,7 @@ def manifest_of_claim(claim: Obj) -> Obj:
         notes.setdefault(EMPTY_AT, created)  # Its age tells a renamed StatefulSet from its predecessor.
     meta = non_empty(name=name_of(claim), namespace=namespace_of(claim), labels=labels_of(claim), annotations=notes)
     spec = without(claim["spec"], "dataSource", "dataSourceRef", "selector")
+    spec["storageClassName"] = storage_class_name(claim)  # Without one it would get the default class.
     return {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta, "spec": spec}
 
 
@@ -117,6 +132,11 @@ def bind(view: SetView, wanted: Obj, found: Found, why: str) -> Do | Wait | Stop
     if (ref := field_at(target, "spec", "claimRef")).get("uid") or not reserved.items() <= ref.items():
         body = {"spec": {"claimRef": {**reserved, "uid": None, "resourceVersion": None}}}
         return Do.patch(f"reserve pv/{name_of(target)} for PVC {name}", target, body, is_minor=True)
+    if status_of(target).get("phase") != "Available":
+        # If the controller sees the PVC before the reservation, it tries again only after 15 s.
+        return Wait(
+            f"until pv/{name_of(target)} is Available", hint=f"see {describe('pv', name_of(target))}", is_brief=True
+        )
     # A quota counts the deleted PVCs until its controller has seen that.
     return Do(f"create PVC {name} for pv/{name_of(target)}", creation, is_minor=True, is_retried=True)
 

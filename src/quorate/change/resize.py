@@ -31,10 +31,11 @@ from quorate.change.run import MANAGER
 from quorate.change.view import SetView, open_rollout, revision_of
 from quorate.kube import Obj
 from quorate.kube.budgets import holds_orphans
-from quorate.kube.claims import is_growing, requested_storage
+from quorate.kube.claims import BETA_CLASS, is_growing, requested_storage, storage_class_name
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.names import SERVER_FIELDS
 from quorate.kube.objects import (
+    annotations_of,
     conditions_of,
     field_at,
     finalizers_of,
@@ -44,6 +45,7 @@ from quorate.kube.objects import (
     owners_of,
     spec_of,
     status_of,
+    with_metadata,
     with_spec,
     without,
 )
@@ -87,7 +89,7 @@ def with_changes(manifest: Obj, sizes: dict[str, str], fields: Obj, added: Seque
     for volume in added:
         manifest = _with_volume(manifest, volume)
     templates = [_with_size(t, sizes.get(name_of(t))) for t in claim_templates(manifest)]
-    templates = [with_spec(t, storageClassName=c) if (c := fields.get(name_of(t) + CLASS)) else t for t in templates]
+    templates = [_with_class(t, c) if (c := fields.get(name_of(t) + CLASS)) else t for t in templates]
     spec = {**manifest["spec"], **{name: value for name, value in fields.items() if name in IMMUTABLE}}
     return {**manifest, "spec": {**spec, "volumeClaimTemplates": templates} if templates else spec}
 
@@ -138,6 +140,13 @@ def _with_size(template: Obj, size: str | None) -> Obj:
     return with_spec(template, resources={**resources, "requests": requests})
 
 
+def _with_class(template: Obj, name: str) -> Obj:
+    """The beta annotation takes precedence, so the class goes where the template has it."""
+    if BETA_CLASS in annotations_of(template):
+        return with_metadata(template, annotations=annotations_of(template) | {BETA_CLASS: name})
+    return with_spec(template, storageClassName=name)
+
+
 def frozen(manifest: Obj) -> Obj:
     """Return the manifest with a partition that restarts no pod, and with PVCs that outlive the StatefulSet."""
     spec = manifest["spec"]
@@ -159,8 +168,8 @@ def has_same_immutable_fields(obj: Obj, manifest: Obj) -> bool:
     return all(live.get(f) == wanted.get(f) for f in IMMUTABLE) and _templates(obj) == _templates(manifest)
 
 
-def _templates(obj: Obj) -> list[tuple[Any, Any]]:
-    return [(name_of(t), t["spec"]) for t in claim_templates(obj)]
+def _templates(obj: Obj) -> list[tuple[str, str, Obj]]:
+    return [(name_of(t), storage_class_name(t), t["spec"]) for t in claim_templates(obj)]
 
 
 # Pods that a drain could evict while their StatefulSet does not exist, so that nothing would recreate them.
@@ -384,6 +393,7 @@ def _without_record(view: SetView) -> Decision:
     is_held = is_held or any(HELD in finalizers_of(pod) for pod in view.pods.values())
     has_fields = change.claims_only or has_same_immutable_fields(obj, change.wanted)
     is_complete = has_fields and (change.aborting or _grow(view, obj, change) is None)
+    is_complete = is_complete and not (change.move and move.decide(replace(view, record=view.former)))
     return record.after_removal(view, is_held=is_held, is_complete=is_complete)
 
 
@@ -538,7 +548,6 @@ def _afterwards(view: SetView, change: Change) -> Iterator[str]:
     if not has_same_immutable_fields(change.manifest, change.wanted):
         fields = _new_fields(replace(change, move={}))
         yield f"update the manifest of {view.ref.argument} too ({fields}): the API server will reject the old one"
-    yield "after the last step the change can no longer be aborted"
 
 
 def _small(view: SetView, change: Change) -> tuple[str, ...]:

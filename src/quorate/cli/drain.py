@@ -29,7 +29,9 @@ DaemonSets stay.
 {EXIT_CODES}
 """
 drain_options = combined(
-    flag("--delete-emptydir-data", help="Also evict pods with emptyDir volumes, whose data is deleted."),
+    flag(
+        "--delete-emptydir-data", help="Also evict pods that lose the data in emptyDir, ephemeral or hostPath volumes."
+    ),
     flag("--allow-pending", help="Also evict pods that cannot start elsewhere, as for a reboot: one member per group."),
     flag("--ignore-simulation", help="Try evictions that the simulation rules out, e.g. with a node autoscaler."),
     option("--timeout", type=DURATION, help="How long to wait without progress; by default 10m."),

@@ -26,6 +26,8 @@ DELETE_AFTER = "quorate.dev/delete-after"
 """Annotation on a PVC: the time until which it is kept."""
 COPY_OF = "quorate.dev/copy-of"
 """Annotation of a PVC whose data was moved: the first volume that had it."""
+STAGED = "quorate-move-"
+"""Before the name of a PVC: that of its successor, while a move fills it."""
 KEPT = "quorate.dev/kept"
 """Annotation on a PV that a change has replaced and set to Retain: why it is kept."""
 EMPTY_AT = "quorate.dev/empty-at"
@@ -124,6 +126,8 @@ def claims_of(seen: Evidence, only: str | None = None) -> list[Claim]:
             workload, idle, since = min(needing, key=lambda need: NEEDS.index(need[1]))
             owner, set_name = label_of(workload), name_of(workload) if workload is of_set else ""
             users = users or ([] if idle else [owner])
+        elif name.startswith(STAGED):
+            users = users or ["quorate resize"]
         elif controller is not None:
             owner = f"{controller['kind']}/{controller['name']}"
         elif (set_name := _set_name(obj, prefix)) and (namespace, set_name) in set_keys:

@@ -286,8 +286,7 @@ class MemberChange:
             return self._act("remove", f"remove {self.name} from the group")
         why = f"{self.name} was removed from its group"
         if not self.is_scaled:
-            policy = field_at(view.obj, "spec", "persistentVolumeClaimRetentionPolicy").get("whenScaled")
-            return (self._retain(why) if policy == "Delete" else None) or self._scale()
+            return self._retain(why) or self._scale()
         if release := self._release_volumes(why):
             return release
         voters = (m for m in self.others if m.state and m.state.votes and m.name not in change.reset)

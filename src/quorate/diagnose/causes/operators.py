@@ -299,12 +299,9 @@ def change_unfinished(case: Case) -> Hypothesis | None:
     """`quorate resize` or `quorate rollout` still runs, waits, or was interrupted."""
     if (change := unfinished_change(case)) is None:
         return None
-    do, step = f"If nobody runs it any more, go on with it, or go back: {change.go_back}", change.go_on
+    do, step = f"If nobody runs it any more, abort it ({change.go_back}) or resume it", change.go_on
     if case.unhealthy_pods:
-        do, step = (
-            f"If nobody runs it any more, go back ({change.go_back}), or go on once its pods are well: {change.go_on}",
-            change.go_back,
-        )
+        do, step = (f"If nobody runs it any more, resume it ({change.go_on}) or abort it", change.go_back)
     if change.kind == "rollout" and case.strategy == "OnDelete" and case.outdated:
         pause = command("quorate", "rollout", "pause", change.label.lower(), n=case.namespace)
         do += f". Until then lost members come back with the new template; to end that: {pause}"

@@ -253,5 +253,5 @@ status:
       Members with data ignore both. Change them with quorate rollout first; with a fixed list, for one new member at a time.
     note: >-
       take the removed members out of --initial-cluster and of your clients' endpoints. If they are started again with
-      --initial-cluster-state=new, they could form a second, empty cluster
+      --initial-cluster-state=new, they could form a second, empty cluster. To scale up later, set it to existing
   tried: [etcd 3.4.23, etcd 3.5.16, etcd 3.5.30]
