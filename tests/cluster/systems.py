@@ -125,7 +125,7 @@ class System:
 
     def switch_over(self, target: str = "") -> tuple[str, str]:
         """Let a replica take over, by default the first. Return the old leader and the new one."""
-        group, client = self.wait(problems={}, can_lose=1), self.cluster.client
+        group, client = self.wait(problems={}, can_lose=bool), self.cluster.client
         replica = next(m for m in group.members if m.leader and m.state.holds_data and target in ("", m.name))
         live = LiveGroup(Members.of(client, 20), group.application)
         result = switch_over(live, live_writer(client), replica.leader.name, replica.name)

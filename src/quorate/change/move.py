@@ -352,9 +352,10 @@ class _MemberMoving:
         return release(self.pod, f"start {self.name} on its {volume} volume") or remove_jobs(self.view, self.found)
 
     def _bind(self, claims: Mapping[str, Obj]) -> Do | Wait | Stop | None:
-        steps = (bind(self.view, claim, self.found, self.why_kept) for claim in claims.values())
-        step = next(filter(None, steps), None)
-        return step and (remove_jobs(self.view, self.found) or step)
+        for claim in claims.values():
+            if step := bind(self.view, claim, self.found, self.why_kept):
+                return remove_jobs(self.view, self.found) or step
+        return None
 
     def _give_up(self) -> Do:
         """Remove the copy. The volume of a reverse turn stays, as it is set to Retain."""
