@@ -24,14 +24,14 @@ from tests.change.group import Group, reports
 
 from quorate.change import resize
 from quorate.change.copy_jobs import PURPOSE
-from quorate.change.machine import Begin, Done, Stop
+from quorate.change.machine import Begin, Do, Done, Stop, Wait
 from quorate.change.move import Move
-from quorate.change.rebind import HELD
+from quorate.change.rebind import HELD, RESYNC, manifest_of_claim, until_bound
 from quorate.change.trial import begin_and_run, hold
 from quorate.diagnose.api import DiagnosisRequest, Target, diagnose_world
 from quorate.kube.claims import affinity_expressions, storage_class_name
 from quorate.kube.clock import MINUTE
-from quorate.kube.objects import name_of
+from quorate.kube.objects import name_of, with_metadata
 from quorate.model.claim_usage import KEPT
 from quorate.model.fix import Create
 from quorate.simulator.nodes.csi.driver import FAULT
@@ -419,3 +419,19 @@ def test_a_class_in_the_beta_annotation_is_moved_and_restored() -> None:
     for seen, name in ((view(disks.world), "standard"), (view(last.world), FAST)):
         claims = (seen.claims["data-db-0"], *seen.obj["spec"]["volumeClaimTemplates"])
         assert list(map(storage_class_name, claims)) == [name, name]
+
+
+def test_a_pvc_that_stays_pending_on_its_bound_volume_is_changed_once() -> None:
+    """Seen with Kubernetes 1.34.3 in 7 of 8 moves: the member was down for up to 15 s longer."""
+    meta = {"name": "data-db-0", "namespace": NAMESPACE, "uid": "1", "resourceVersion": "1"}
+    claim = {
+        "kind": "PersistentVolumeClaim",
+        "metadata": meta,
+        "spec": {"volumeName": "new"},
+        "status": {"phase": "Pending"},
+    }
+    assert isinstance(until_bound(claim, {"status": {"phase": "Available"}}), Wait)
+    assert isinstance(until_bound(claim, {"status": {"phase": "Bound"}}), Do)
+    changed = with_metadata(claim, annotations={RESYNC: "true"})
+    assert isinstance(until_bound(changed, {"status": {"phase": "Bound"}}), Wait)
+    assert "annotations" not in manifest_of_claim(changed)["metadata"]

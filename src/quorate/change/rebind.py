@@ -39,7 +39,14 @@ from quorate.model.claim_usage import EMPTY_AT, KEPT, came_with_data
 from quorate.model.command import describe
 from quorate.model.fix import Create, ObjectRef
 
-OF_KUBERNETES = ("pv.kubernetes.io/", "volume.kubernetes.io/", "volume.beta.kubernetes.io/", "kubectl.kubernetes.io/")
+RESYNC = "quorate.dev/resync"
+NOT_COPIED = (
+    "pv.kubernetes.io/",
+    "volume.kubernetes.io/",
+    "volume.beta.kubernetes.io/",
+    "kubectl.kubernetes.io/",
+    RESYNC,
+)
 """Annotations that describe one binding, or one manifest."""
 
 Found = Mapping[ObjectRef, Obj]
@@ -85,7 +92,7 @@ def release(pod: Obj | None, summary: str) -> Do | None:
 
 def manifest_of_claim(claim: Obj) -> Obj:
     """Return what a PVC is created from to get its volume again. The controller gives it its owners back."""
-    notes = {key: value for key, value in annotations_of(claim).items() if not key.startswith(OF_KUBERNETES)}
+    notes = {key: value for key, value in annotations_of(claim).items() if not key.startswith(NOT_COPIED)}
     if (created := claim["metadata"].get("creationTimestamp")) and not came_with_data(claim):
         notes.setdefault(EMPTY_AT, created)  # Its age tells a renamed StatefulSet from its predecessor.
     meta = non_empty(name=name_of(claim), namespace=namespace_of(claim), labels=labels_of(claim), annotations=notes)
@@ -117,8 +124,7 @@ def bind(view: SetView, wanted: Obj, found: Found, why: str) -> Do | Wait | Stop
     name, target = name_of(wanted), found.get(volume_ref(volume_name(wanted)))
     present = view.claims.get(name)
     if present is not None and volume_name(present) == volume_name(wanted) and not is_terminating(present):
-        hint = f"see its events: {describe('pvc', name, n=view.namespace)}"
-        return None if is_fully_bound(present) else Wait(f"until PVC {name} is Bound", hint=hint, is_brief=True)
+        return until_bound(present, target)
     if target is None or is_terminating(target):
         return Stop(f"pv/{volume_name(wanted)}, which PVC {name} should get, has been deleted")
     creation = Create.of(wanted)
@@ -139,6 +145,22 @@ def bind(view: SetView, wanted: Obj, found: Found, why: str) -> Do | Wait | Stop
         )
     # A quota counts the deleted PVCs until its controller has seen that.
     return Do(f"create PVC {name} for pv/{name_of(target)}", creation, is_minor=True, is_retried=True)
+
+
+def until_bound(claim: Obj, volume: Obj | None) -> Do | Wait | None:
+    """Return the next step until a PVC that names its volume is bound to it.
+
+    In Kubernetes 1.34 the PV controller often binds only the volume, and the PVC when it looks at all of them again, up to
+    15 s later. The member is down meanwhile. Any change of the PVC makes it look at once.
+    """
+    name = name_of(claim)
+    if is_fully_bound(claim):
+        return None
+    if volume is not None and status_of(volume).get("phase") == "Bound" and not annotation(claim, RESYNC):
+        body = {"metadata": {"annotations": {RESYNC: "true"}}}
+        return Do.patch(f"annotate PVC {name} ({uid_of(claim)})", claim, body, is_minor=True)
+    hint = f"see its events: {describe('pvc', name, n=namespace_of(claim))}"
+    return Wait(f"until PVC {name} is Bound", hint=hint, is_brief=True)
 
 
 def _remove(view: SetView, claim: Obj, creation: Create) -> Do | Wait:
