@@ -143,6 +143,16 @@ def test_a_long_wait_says_the_way_on_before_it_times_out() -> None:
     assert group.events[-1].text.endswith("add --ignore-problem no-failure-tolerance")
 
 
+def test_a_change_ends_only_when_the_group_can_lose_a_member_again() -> None:
+    """Sentinels reach a restarted member later than it catches up, and the next change was refused meanwhile."""
+    group = Group()
+    group.after["update db-1"] = lambda: group.false.update({"db-0": reports(can_lose=0)})
+    assert isinstance(roll(group), Stop)
+    assert any("until the group counts on db-1 again" in event.text for event in group.events)
+    group.false.clear()
+    assert isinstance(group.run(None), Done)
+
+
 def test_an_answer_does_not_outlast_an_outage_of_the_api_server(monkeypatch: pytest.MonkeyPatch) -> None:
     group = Group()
     ask = group.simulated.ask

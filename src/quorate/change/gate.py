@@ -85,6 +85,10 @@ class Gate:
             own = (Objection(p.text, p.id) for p in member.group.problems if member.name in p.pods)
             if objections := self._not_ignored((*_doubts([member]), *own)):
                 return self._wait(f"until {member.name} has rejoined and caught up", *objections)
+            # The others may take longer to reach it, and whatever follows the change will count on it.
+            is_complete = all(other.in_sync for other in member.group.members)
+            if is_complete and (objections := self._not_ignored(_no_tolerance(member))):
+                return self._wait(f"until the group counts on {member.name} again", *objections)
         return None
 
     def goes_first(self, name: str) -> bool:
@@ -119,7 +123,7 @@ class Gate:
         return [objection for objection in objections if objection.id not in self.ignored]
 
     def _objections(self, member: MemberStatus) -> Iterator[Objection]:
-        status, application = member.group, member.group.application
+        status = member.group
         excused = self._excused(member)
         for problem in status.problems:
             is_own = problem.pods and set(problem.pods) <= ({member.name} if problem.id == "wrong-leader" else excused)
@@ -129,11 +133,7 @@ class Gate:
         yield from (Objection(f"{peer.names[0]} {ELSEWHERE}") for peer in status.elsewhere)
         if member.state is None and _lacks_leader(status):
             yield Objection(f"{why_not_in_sync(member)}, and may be the leader")
-        # Where every restart is an outage, as with two members of etcd, there is nothing to wait for.
-        is_redundant = application.has_failover and application.are_enough_without([member.member.name])
-        if is_redundant and member.in_sync and not status.can_lose:
-            known = "it cannot" if status.can_lose == 0 else "it is not known whether it can"
-            yield Objection(f"{known} lose a member", NO_TOLERANCE)
+        yield from _no_tolerance(member)
 
     def _excused(self, member: MemberStatus) -> set[str]:
         """Return the members whose faults do not matter for the restart of this one."""
@@ -191,6 +191,15 @@ def _lacks_leader(status: GroupStatus) -> bool:
 
 def _is_idle(member: MemberStatus) -> bool:
     return member.state is not None and member.state.joined is False and not member.state.leads
+
+
+def _no_tolerance(member: MemberStatus) -> Iterator[Objection]:
+    """Where every restart is an outage, as with two members of etcd, there is nothing to wait for."""
+    status, application = member.group, member.group.application
+    is_redundant = application.has_failover and application.are_enough_without([member.member.name])
+    if is_redundant and member.in_sync and not status.can_lose:
+        known = "it cannot" if status.can_lose == 0 else "it is not known whether it can"
+        yield Objection(f"{known} lose a member", NO_TOLERANCE)
 
 
 def _doubts(members: Iterable[MemberStatus]) -> Iterator[Objection]:
