@@ -110,6 +110,12 @@ def test_a_failure_that_the_simulation_cannot_judge_can_be_overruled(
     assert any(note.startswith("the simulation failed") for note in report["notes"])
 
 
+def test_a_move_adds_no_claim(cluster: Cluster, capsys: pytest.CaptureFixture[str]) -> None:
+    code, report = resize(cluster, capsys, "--storage-class", "retained", "--add-claim", "wal=1Gi:/wal", "--dry-run")
+    assert (code, report["state"]) == (1, "refused")
+    assert "make one change after the other" in report["result"]
+
+
 def test_a_quota_needs_room_for_one_more_volume(cluster: Cluster, capsys: pytest.CaptureFixture[str]) -> None:
     meta = {"name": "disks", "namespace": NAMESPACE}
     cluster.apply(

@@ -66,7 +66,11 @@ def test_a_template_is_split_before_it_is_filled_in() -> None:
             command("until", "true").followed_by(Syntax(";"), Syntax("do")).followed_by(*get("pv").words),
             "until true ; do kubectl --context prod get pv",
         ),
-        (command("quorate", "rules") | kubectl("apply", f="-"), "quorate rules | kubectl --context prod apply -f -"),
+        (command("quorate", "drain", "abort", "a"), "quorate drain abort a --context prod"),
+        (
+            command("quorate", "sim", "env") | kubectl("apply", f="-"),
+            "quorate sim env | kubectl --context prod apply -f -",
+        ),
         (command("quorate", "alerts", "rules"), "quorate alerts rules"),
     ],
 )

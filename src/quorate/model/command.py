@@ -24,8 +24,8 @@ _ESCAPES = {"\n": r"\n", "\t": r"\t", "\\": r"\\", "'": r"\047"}
 """Not \\': in a shell that does not know $'...', such as an older dash, that would end the quotes."""
 
 _CONTEXT_OPTIONS = {"kubectl": "--context", "helm": "--kube-context", "velero": "--kubecontext"}
-_READ_A_CLUSTER = ("alerts", "audit", "claims", "diagnose", "rehearse", "resize", "rollout", "status", "watch")
-_READ_NOTHING = (("alerts", "dashboards"), ("alerts", "notify"), ("alerts", "routes"), ("alerts", "rules"))
+_WITHOUT_CONTEXT = (("sim",), *(("alerts", verb) for verb in ("dashboards", "notify", "routes", "rules")))
+"""Our commands that take no --context. It lists the exceptions, so that a new command cannot reach the wrong cluster."""
 
 Option = str | int | bool | None
 
@@ -235,7 +235,7 @@ def _with_context(words: tuple[str, ...], options: KubeconfigOptions) -> tuple[s
             return words
         case (program, *rest) if program in _CONTEXT_OPTIONS:
             return (program, *options.words(_CONTEXT_OPTIONS[program]), *rest)
-        case ("quorate", name, *_) if name in _READ_A_CLUSTER and words[1:3] not in _READ_NOTHING:
+        case ("quorate", name, *_) if name[:1] != "-" and not {words[1:2], words[1:3]}.intersection(_WITHOUT_CONTEXT):
             end = words.index("--") if "--" in words else len(words)
             return (*words[:end], *options.words(), *words[end:])
         case _:
