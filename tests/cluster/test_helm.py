@@ -4,12 +4,16 @@ import json
 import re
 import subprocess
 import sys
+import time
 from dataclasses import dataclass, field
 from pathlib import Path
 
 import pytest
 import yaml
 from tests.cluster.cluster import WORKLOADS, Cluster, eventually
+
+from quorate.kube.clock import SECOND
+from quorate.model.upgrades.renames import TOGETHER
 
 ROOT = Path(__file__).parents[2]
 HELM, CHART = ROOT / ".tools" / "charts" / "bin" / "helm", WORKLOADS / "chart"
@@ -130,10 +134,15 @@ def test_after_a_template_has_followed_its_claims(release: Release) -> None:
     release.check_upgrades(storageClass="local", size="32Mi")
 
 
-def test_after_an_adoption(release: Release, tmp_path: Path) -> None:
+def install_and_rename(release: Release) -> None:
     install(release)
+    time.sleep(TOGETHER / SECOND + 1)  # PVCs that were created together are not taken for a rename
     release.upgrade(name="shop-store")
     release.kubectl("wait", "--for=delete", "pods", "-l", "app=store")
+
+
+def test_after_an_adoption(release: Release, tmp_path: Path) -> None:
+    install_and_rename(release)
     assert release.in_pods("ls /data | grep -c owner; true") == ["0", "0"]
     assert "--adopt store" in release.quorate("claims")
     role = as_role(release, "guides/adopt-pvcs.md", "## Permissions", tmp_path)
@@ -144,9 +153,7 @@ def test_after_an_adoption(release: Release, tmp_path: Path) -> None:
 
 
 def test_an_adoption_that_is_killed_is_aborted(release: Release) -> None:
-    install(release)
-    release.upgrade(name="shop-store")
-    release.kubectl("wait", "--for=delete", "pods", "-l", "app=store")
+    install_and_rename(release)
     release.in_pods("hostname >/data/owner")
     query = ("get", "pvc", "-o", "custom-columns=:metadata.name,:spec.volumeName")
     claims = release.kubectl(*query)
