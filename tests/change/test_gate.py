@@ -148,7 +148,7 @@ def test_a_change_ends_only_when_the_group_can_lose_a_member_again() -> None:
     group = Group()
     group.after["update db-1"] = lambda: group.false.update({"db-0": reports(can_lose=0)})
     assert isinstance(roll(group), Stop)
-    assert any("until the group counts on db-1 again" in event.text for event in group.events)
+    assert any("until the group has its failure tolerance back" in event.text for event in group.events)
     group.false.clear()
     assert isinstance(group.run(None), Done)
 

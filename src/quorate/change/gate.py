@@ -88,7 +88,7 @@ class Gate:
             # The others may take longer to reach it, and whatever follows the change will count on it.
             is_complete = all(other.in_sync for other in member.group.members)
             if is_complete and (objections := self._not_ignored(_no_tolerance(member))):
-                return self._wait(f"until the group counts on {member.name} again", *objections)
+                return self._wait("until the group has its failure tolerance back", *objections)
         return None
 
     def goes_first(self, name: str) -> bool:
