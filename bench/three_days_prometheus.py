@@ -22,12 +22,12 @@ from tests.watch.monitored import Monitored
 from bench.alertmanager_replay import Message, replay
 from bench.prometheus_replay import Firing, evaluate
 from quorate.change import resize, rollout
-from quorate.change.machine import Done
 from quorate.change.rollout import Plan
 from quorate.change.trial import CopyWriter, begin_and_run
-from quorate.change.view import read_view
 from quorate.cli.main import app
 from quorate.drills.sampling import INTERVAL, Sampler, Samples, Scrape
+from quorate.engine.steps import Done
+from quorate.engine.view import read_view
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration
 from quorate.monitoring.objectives import read_objectives

@@ -4,7 +4,7 @@ import copy
 from typing import Any
 
 from quorate.change.rollout import Plan, begin
-from quorate.change.view import SetView
+from quorate.engine.view import SetView
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.model.fix import Create
 from scenarios.cluster import NAMESPACE, Obj, ScenarioCluster

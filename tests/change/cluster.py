@@ -2,10 +2,10 @@
 
 from typing import Any
 
-from quorate.change.machine import Begin, Done, Machine
-from quorate.change.run import Event
 from quorate.change.trial import COPIED, CopyWriter, begin_and_run
-from quorate.change.view import SetView, read_view
+from quorate.engine.runner import Event
+from quorate.engine.steps import Begin, Done, Machine
+from quorate.engine.view import SetView, read_view
 from quorate.kube.clock import MINUTE
 from quorate.model.evidence import is_namespaced
 from quorate.model.fix import Create, Delete, Evict, Patch

@@ -9,10 +9,10 @@ from msgspec.structs import replace
 from tests.change.cluster import NAME, NAMESPACE, Writer, view, world_with_set
 
 from quorate.change import rollout
-from quorate.change.group_view import GroupReader
-from quorate.change.machine import Begin, Machine
-from quorate.change.run import Event
 from quorate.change.trial import begin_and_run
+from quorate.engine.group_view import GroupReader
+from quorate.engine.runner import Event
+from quorate.engine.steps import Begin, Machine
 from quorate.inputs.simulation import simulated_members
 from quorate.model.status.answers import Answer, Answers
 from quorate.simulator.world import world_from_bytes

@@ -21,10 +21,10 @@ from tests.change.cluster import (
 
 from quorate.change import adopt
 from quorate.change.claims import read_inventory
-from quorate.change.machine import Begin, Done, RefusedError, Stop
 from quorate.change.trial import hold
-from quorate.change.view import read_view
 from quorate.cli.main import main
+from quorate.engine.steps import Begin, Done, RefusedError, Stop
+from quorate.engine.view import read_view
 from quorate.kube import Obj
 from quorate.kube.claims import VOLUMES, annotation, reclaim_policy, volume_name
 from quorate.kube.clock import MINUTE

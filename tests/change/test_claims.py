@@ -7,7 +7,6 @@ from typing import Any
 import pytest
 from tests.change.cluster import NAMESPACE, KilledError, MortalWriter, identities, statefulset, view
 
-from quorate.change import record
 from quorate.change.claims import (
     back_up,
     backup_name,
@@ -20,8 +19,9 @@ from quorate.change.claims import (
     reasons_to_keep,
     snapshot_class,
 )
-from quorate.change.machine import Done, RefusedError, Stop
-from quorate.change.run import run, send
+from quorate.engine import record
+from quorate.engine.runner import run, send
+from quorate.engine.steps import Done, RefusedError, Stop
 from quorate.kube.claims import PROVISIONED_BY
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.kube.times import time_text

@@ -10,15 +10,15 @@ import pytest
 from tests.change.cluster import NAME, NAMESPACE, go_on, send, start, view
 from tests.change.test_leadership import QUICK, led_by
 from tests.change.test_rollout import STATEFULSETS, images, update
-from tests.change.test_run import CRASH
+from tests.engine.test_runner import CRASH
 
 from quorate.change import rollout
 from quorate.change.crashes import crash_of
 from quorate.change.guards import check_set
 from quorate.change.live import LiveChange
-from quorate.change.machine import Done, Stop
 from quorate.change.trial import Members
-from quorate.change.view import SetView
+from quorate.engine.steps import Done, Stop
+from quorate.engine.view import SetView
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.times import parse_time
 

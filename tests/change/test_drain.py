@@ -12,7 +12,7 @@ from tests.change.group import OLD, Group, fails, reports
 from quorate.change import drain
 from quorate.change.drain import Drain, DrainOptions, Record
 from quorate.change.live_drain import Plan, make_plan
-from quorate.change.machine import Done, Stop
+from quorate.engine.steps import Done, Stop
 from quorate.kube.budgets import BUDGETS, is_healthy
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.objects import name_of

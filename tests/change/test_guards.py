@@ -4,8 +4,8 @@ import pytest
 from tests.change.cluster import statefulset
 
 from quorate.change.guards import check_set, check_versions, operators_way
-from quorate.change.machine import RefusedError
-from quorate.change.view import SetView
+from quorate.engine.steps import RefusedError
+from quorate.engine.view import SetView
 
 
 def running(image: str, mount: str = "data") -> dict:

@@ -21,14 +21,14 @@ from tests.change.cluster import (
 from tests.change.test_rollout import STATEFULSETS, check_as_before, copy_of, images, update
 
 from quorate.change import rollout
-from quorate.change.group_view import GroupReader, GroupView
 from quorate.change.guards import notes_on_restarts
 from quorate.change.leadership import notes_on_leader
-from quorate.change.machine import Done, Stop
 from quorate.change.rollout import Plan
 from quorate.change.trial import Members, rehearse_change
 from quorate.diagnose.diagnosing import diagnose_world
 from quorate.diagnose.request import DiagnosisRequest
+from quorate.engine.group_view import GroupReader, GroupView
+from quorate.engine.steps import Done, Stop
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.kube.names import LEASES
 from quorate.kube.times import time_text

@@ -24,11 +24,11 @@ from tests.change.group import Group, reports
 
 from quorate.change import resize
 from quorate.change.copy_jobs import PURPOSE
-from quorate.change.machine import Begin, Do, Done, Stop, Wait
 from quorate.change.move import Move
 from quorate.change.rebind import HELD, RESYNC, manifest_of_claim, until_bound
 from quorate.change.trial import begin_and_run, hold
 from quorate.diagnose.api import DiagnosisRequest, Target, diagnose_world
+from quorate.engine.steps import Begin, Do, Done, Stop, Wait
 from quorate.kube.claims import affinity_expressions, storage_class_name
 from quorate.kube.clock import MINUTE
 from quorate.kube.objects import name_of, with_metadata

@@ -8,11 +8,11 @@ from typing import Any
 import pytest
 from tests.change.cluster import NAMESPACE, Writer, statefulset, view, world_with_set
 
-from quorate.change.group_view import GroupView
-from quorate.change.machine import RefusedError
 from quorate.change.move import Move
 from quorate.change.move_guards import check_move, choose_zones, notes_on_move, read_moved
 from quorate.cli.main import main
+from quorate.engine.group_view import GroupView
+from quorate.engine.steps import RefusedError
 from quorate.kube.objects import with_metadata, with_spec
 from quorate.simulator.world import World
 from quorate.testing import Cluster

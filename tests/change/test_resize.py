@@ -20,9 +20,9 @@ from tests.change.cluster import (
 
 from quorate.change import resize
 from quorate.change.guards import EBS, check_repository, check_set, choose_sizes, notes_on_driver, notes_on_nodes
-from quorate.change.machine import Done, RefusedError, Stop
-from quorate.change.run import Event, run
 from quorate.change.trial import Members
+from quorate.engine.runner import Event, run
+from quorate.engine.steps import Done, RefusedError, Stop
 from quorate.kube.claims import STORAGE_PROVISIONER
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.external_owners import LAST_APPLIED

@@ -8,10 +8,10 @@ from tests.change.cluster import NAME, NAMESPACE, KilledError, identities, view,
 
 from quorate.change import restore, restored_pod
 from quorate.change.backups import newest_backup, read_newest_backup, read_volume_snapshots
-from quorate.change.machine import Done, RefusedError, Stop
 from quorate.change.restore_run import Result, clean_up, past_results, perform, read_leftovers, record_result
-from quorate.change.run import Event
 from quorate.change.trial import CopyWriter
+from quorate.engine.runner import Event
+from quorate.engine.steps import Done, RefusedError, Stop
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.kube.errors import StatusError
 from quorate.kube.network_policies import POLICIES, NetworkPolicies

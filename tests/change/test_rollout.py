@@ -20,11 +20,11 @@ from tests.change.cluster import (
 )
 
 from quorate.change import rollout
-from quorate.change.machine import Do, Done, Stop
-from quorate.change.record import load
 from quorate.change.rollout import Plan
 from quorate.change.trial import Members, rehearse_change
-from quorate.change.view import SetView
+from quorate.engine.record import load
+from quorate.engine.steps import Do, Done, Stop
+from quorate.engine.view import SetView
 from quorate.kube.clock import MINUTE
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Patch
@@ -147,7 +147,7 @@ def test_a_pause_holds_until_it_is_promoted(settled: bytes) -> None:
 
 
 def test_a_failed_check_of_the_user_stops_it(settled: bytes) -> None:
-    from quorate.change.run import run
+    from quorate.engine.runner import run
 
     world = world_from_bytes(settled)
     writer = Writer(world)

@@ -13,9 +13,9 @@ import yaml
 from tests.change.cluster import NAME, NAMESPACE, KilledError, MortalWriter, identities, statefulset, view
 from tests.change.group import Group, fails, reports
 
-from quorate.change.machine import Done, Stop
 from quorate.change.scale import steps
 from quorate.cli.main import main
+from quorate.engine.steps import Done, Stop
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.claim_usage import KEPT
 from quorate.software.queries import Peer

@@ -17,8 +17,8 @@ from tests.e2e.alertmanager import RunningAlertmanager, alertmanager_with, minut
 from tests.e2e.prometheus import free_port, until
 from tests.envelopes import validated
 
-from quorate.change.report import ChangePrinter
 from quorate.cli.main import main
+from quorate.engine.report import ChangePrinter
 from quorate.testing import Cluster
 
 pytestmark = needs_alertmanager

@@ -11,10 +11,10 @@ import pytest
 import yaml
 from tests.change.cluster import NAMESPACE, statefulset
 
-from quorate.change.report import ChangePrinter
 from quorate.change.trial import causes_of
-from quorate.change.user_checks import UserChecks
 from quorate.cli.main import main
+from quorate.engine.report import ChangePrinter
+from quorate.engine.user_checks import UserChecks
 from quorate.model.claim_usage import DELETE_AFTER
 from quorate.model.fix import ObjectRef
 from quorate.sources.cluster.connect import connect

@@ -10,7 +10,7 @@ from tests.cluster.cluster import eventually
 from tests.cluster.systems import System
 from tests.recorded_members import summary
 
-from quorate.change.switchover import LiveGroup, switch_over
+from quorate.engine.switchover import LiveGroup, switch_over
 from quorate.sources.cluster.writer import live_writer
 from quorate.sources.members import Members
 

@@ -16,7 +16,7 @@ import yaml
 from tests.cluster.cluster import WORKLOADS, Cluster, eventually
 from tests.recorded_members import RECORDINGS, Replies, query_name, summary
 
-from quorate.change.switchover import LiveGroup, switch_over
+from quorate.engine.switchover import LiveGroup, switch_over
 from quorate.kube.objects import name_of, status_of
 from quorate.kube.pod import is_ready
 from quorate.model.discovery import namespace_in

@@ -18,8 +18,8 @@ from tests.cluster.cluster import WORKLOADS, Cluster, eventually
 from tests.cluster.databases import MANIFESTS, SLOW_RSYNC, Database, filled
 
 from quorate.change.copy_jobs import PURPOSE
-from quorate.change.gate import DNS_SECONDS
 from quorate.change.rebind import is_held
+from quorate.engine.gate import DNS_SECONDS
 from quorate.kube.names import ZONE
 from quorate.kube.objects import name_of
 

@@ -15,8 +15,8 @@ from tests.cluster.cluster import WORKLOADS, Cluster
 from tests.cluster.systems import System
 from tests.cluster.writes import writing
 
-from quorate.change.gate import DNS_SECONDS
-from quorate.change.switchover import LiveGroup, section_of, switch_over
+from quorate.engine.gate import DNS_SECONDS
+from quorate.engine.switchover import LiveGroup, section_of, switch_over
 from quorate.model.status.calls import requests_for
 from quorate.sources.cluster.writer import live_writer
 from quorate.sources.members import Members

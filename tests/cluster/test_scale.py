@@ -18,7 +18,7 @@ from tests.cluster.cluster import WORKLOADS, Cluster, CommandError, eventually
 from tests.cluster.systems import System
 from tests.cluster.writes import writing
 
-from quorate.change.switchover import LiveGroup, switch_over
+from quorate.engine.switchover import LiveGroup, switch_over
 from quorate.kube.objects import field_at, name_of
 from quorate.sources.cluster.writer import live_writer
 from quorate.sources.members import Members

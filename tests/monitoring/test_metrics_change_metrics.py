@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
-from quorate.change.view import record_ref
+from quorate.engine.view import record_ref
 from quorate.kube.claims import CLAIMS
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.kube.stateful_sets import RECORD_LABEL

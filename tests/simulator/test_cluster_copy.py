@@ -6,8 +6,8 @@ from typing import Any
 from tests.change.cluster import NAME, NAMESPACE, copied_lists, world_with_set
 
 from quorate.change import resize
-from quorate.change.machine import Done
 from quorate.change.trial import rehearse_change
+from quorate.engine.steps import Done
 from quorate.model.evidence import Evidence
 from quorate.simulator.cluster_copy import copy_cluster
 

@@ -8,11 +8,12 @@ from collections.abc import Iterator, Sequence
 from dataclasses import asdict, dataclass, replace
 from functools import partial
 
-from quorate.change import guards, rebind, record
+from quorate.change import guards, rebind
 from quorate.change.claims import read_inventory
-from quorate.change.machine import Begin, Decision, Do, Done, Machine, Read, RefusedError, Stop, Wait, until_all
 from quorate.change.rebind import Found, volume_ref
-from quorate.change.view import SetView
+from quorate.engine import record
+from quorate.engine.steps import Begin, Decision, Do, Done, Machine, Read, RefusedError, Stop, Wait, until_all
+from quorate.engine.view import SetView
 from quorate.kube import Obj
 from quorate.kube.claims import is_fully_bound, reclaim_policy, volume_mode, volume_name
 from quorate.kube.clock import MINUTE

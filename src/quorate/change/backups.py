@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from quorate.change.machine import Stop, Wait
-from quorate.change.view import SetView
+from quorate.engine.steps import Stop, Wait
+from quorate.engine.view import SetView
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Instant
 from quorate.kube.objects import field_at, name_of, non_null, status_of

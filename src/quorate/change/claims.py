@@ -6,11 +6,11 @@ from dataclasses import dataclass
 from functools import partial
 
 from quorate.change.backups import content_ref
-from quorate.change.machine import Decision, Do, Done, RefusedError, Stop, Wait
-from quorate.change.report import ChangePrinter
 from quorate.change.restored_pod import new_object
-from quorate.change.run import MANAGER, Show, run, send
-from quorate.change.view import CONFIG_MAPS, claim_ref
+from quorate.engine.report import ChangePrinter
+from quorate.engine.runner import MANAGER, Show, run, send
+from quorate.engine.steps import Decision, Do, Done, RefusedError, Stop, Wait
+from quorate.engine.view import CONFIG_MAPS, claim_ref
 from quorate.errors import UsageError
 from quorate.inputs.given import Input
 from quorate.kube import Obj

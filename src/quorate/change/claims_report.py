@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from quorate.change.report import input_warnings
+from quorate.engine.report import input_warnings
 from quorate.inputs.given import Input
 from quorate.kube import quantity
 from quorate.kube.claims import annotation, capacity, reclaim_policy, storage_class_name

@@ -10,9 +10,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Literal
 
-from quorate.change.machine import Do, Stop, Wait
 from quorate.change.rebind import Found
-from quorate.change.view import SetView, all_statuses, why_down
+from quorate.engine.steps import Do, Stop, Wait
+from quorate.engine.view import SetView, all_statuses, why_down
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.kube.names import ZONE

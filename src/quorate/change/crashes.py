@@ -1,7 +1,7 @@
 """Whether the containers of a new pod crash."""
 
-from quorate.change.machine import Stop
-from quorate.change.view import SetView, all_statuses
+from quorate.engine.steps import Stop
+from quorate.engine.view import SetView, all_statuses
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.objects import field_at, name_of

@@ -10,13 +10,13 @@ from functools import cache, partial
 
 import msgspec
 
-from quorate.change.first_answers import MemberOptions
-from quorate.change.gate import Gate
-from quorate.change.group_view import READ, GroupReader, GroupView
-from quorate.change.machine import Do, Done, Stop, SwitchOver, Wait, until_all
-from quorate.change.record import DamagedRecordError, kind_of
-from quorate.change.run import NOT_FOUND, TEMPORARY, Event, Show, run
-from quorate.change.view import CONFIG_MAPS, SetView, record_ref, revision_of
+from quorate.engine.first_answers import MemberOptions
+from quorate.engine.gate import Gate
+from quorate.engine.group_view import READ, GroupReader, GroupView
+from quorate.engine.record import DamagedRecordError, kind_of
+from quorate.engine.runner import NOT_FOUND, TEMPORARY, Event, Show, run
+from quorate.engine.steps import Do, Done, Stop, SwitchOver, Wait, until_all
+from quorate.engine.view import CONFIG_MAPS, SetView, record_ref, revision_of
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, budgets_selecting, is_healthy
 from quorate.kube.clock import MINUTE, Duration

@@ -3,10 +3,10 @@
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from quorate.change.gate import UNSUPPORTED_VERSION
-from quorate.change.machine import RefusedError
 from quorate.change.resize import CLASS, IMMUTABLE
-from quorate.change.view import SetView, open_rollout
+from quorate.engine.gate import UNSUPPORTED_VERSION
+from quorate.engine.steps import RefusedError
+from quorate.engine.view import SetView, open_rollout
 from quorate.kube import Obj, go_yaml
 from quorate.kube.claims import STORAGE_PROVISIONER, annotation, is_growing, requested_storage, storage_class_name
 from quorate.kube.objects import controller_of, labels_of, metadata_of, name_of, spec_of

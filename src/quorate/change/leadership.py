@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator
 
-from quorate.change.group_view import GroupView
-from quorate.change.view import SetView
+from quorate.engine.group_view import GroupView
+from quorate.engine.view import SetView
 from quorate.kube.stateful_sets import ordinals, pod_name
 from quorate.model.workload import Workload
 

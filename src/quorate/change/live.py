@@ -6,16 +6,17 @@ from functools import cached_property, partial
 from typing import Any, NoReturn
 
 from quorate.change import adopt, resize, rollout
-from quorate.change.first_answers import FirstAnswers, MemberOptions, Recorded, ask_first
-from quorate.change.group_view import GroupReader, GroupView
 from quorate.change.guards import notes_on_nodes
-from quorate.change.machine import Act, Ask, Begin, Check, Do, Done, Machine, Stop, SwitchOver, Wait, WhichNodes
-from quorate.change.record import kind_of
-from quorate.change.report import ChangePrinter
-from quorate.change.run import MANAGER, Judge, after_reading
 from quorate.change.scale import steps as scale
-from quorate.change.trial import COPIED, CopyWriter, Rehearsal, begin_and_run, causes_of, copy_of, rehearse_change
-from quorate.change.view import CONFIG_MAPS, SetView, read_view
+from quorate.change.trial import COPIED, CopyWriter, begin_and_run, causes_of, copy_of, rehearse_change
+from quorate.engine.first_answers import FirstAnswers, MemberOptions, Recorded, ask_first
+from quorate.engine.group_view import GroupReader, GroupView
+from quorate.engine.plan import Rehearsal
+from quorate.engine.record import kind_of
+from quorate.engine.report import ChangePrinter
+from quorate.engine.runner import MANAGER, Judge, after_reading
+from quorate.engine.steps import Act, Ask, Begin, Check, Do, Done, Machine, Stop, SwitchOver, Wait, WhichNodes
+from quorate.engine.view import CONFIG_MAPS, SetView, read_view
 from quorate.errors import UsageError
 from quorate.inputs.given import Input
 from quorate.inputs.simulation import simulated_members

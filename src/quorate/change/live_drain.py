@@ -7,12 +7,12 @@ from dataclasses import dataclass, field, replace
 from quorate.change import drain
 from quorate.change.copy_jobs import OF_SET
 from quorate.change.drain import KIND, Drain, DrainOptions, Group, Record, pods_of, record_of
-from quorate.change.first_answers import Recorded, ask_first
-from quorate.change.gate import can_switch_over
-from quorate.change.group_view import SETS, GroupReader
-from quorate.change.machine import Done, Stop, Wait
-from quorate.change.report import ChangePrinter
-from quorate.change.run import MANAGER
+from quorate.engine.first_answers import Recorded, ask_first
+from quorate.engine.gate import can_switch_over
+from quorate.engine.group_view import SETS, GroupReader
+from quorate.engine.report import ChangePrinter
+from quorate.engine.runner import MANAGER
+from quorate.engine.steps import Done, Stop, Wait
 from quorate.errors import UsageError
 from quorate.inputs.given import Input
 from quorate.kube import Obj

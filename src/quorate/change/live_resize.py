@@ -8,13 +8,13 @@ from typing import Any
 
 from quorate.change import adopt, guards, move_guards
 from quorate.change import resize as machine
-from quorate.change.first_answers import FirstAnswers, MemberOptions, check_group
-from quorate.change.group_view import GroupView
 from quorate.change.live import LiveChange
-from quorate.change.machine import Act, Do, RefusedError, Stop, SwitchOver, Wait, WhichNodes
 from quorate.change.move import RSYNC, Move
-from quorate.change.record import kind_of
 from quorate.change.resize import check_drains, with_changes
+from quorate.engine.first_answers import FirstAnswers, MemberOptions, check_group
+from quorate.engine.group_view import GroupView
+from quorate.engine.record import kind_of
+from quorate.engine.steps import Act, Do, RefusedError, Stop, SwitchOver, Wait, WhichNodes
 from quorate.errors import QuorateError, UsageError
 from quorate.inputs.given import Input
 from quorate.kube import Obj

@@ -8,15 +8,15 @@ from typing import Any
 
 from quorate.change import guards
 from quorate.change import rollout as machine
-from quorate.change.first_answers import MemberOptions, Recorded, check_group
 from quorate.change.leadership import NO_LEADER, notes_on_leader
 from quorate.change.live import LiveChange
-from quorate.change.machine import RefusedError, Stop, SwitchOver, Wait
 from quorate.change.rollout import Plan, change_of
-from quorate.change.run import Judge
 from quorate.change.trial import causes_of, hold, send_first
-from quorate.change.user_checks import UserChecks
-from quorate.change.view import SetView, open_rollout
+from quorate.engine.first_answers import MemberOptions, Recorded, check_group
+from quorate.engine.runner import Judge
+from quorate.engine.steps import RefusedError, Stop, SwitchOver, Wait
+from quorate.engine.user_checks import UserChecks
+from quorate.engine.view import SetView, open_rollout
 from quorate.errors import UsageError
 from quorate.kube.clock import SECOND
 from quorate.kube.objects import all_containers_in, field_at, name_of, namespace_of, non_null, with_spec

@@ -10,12 +10,8 @@ from dataclasses import asdict, dataclass, field, replace
 from functools import partial
 from typing import Any
 
-from quorate.change import record
 from quorate.change.copy_jobs import FULL, IMAGE, Copy, Pass, job_refs, owned_by_record, remove_jobs, secret_ref
 from quorate.change.crashes import crash_of
-from quorate.change.gate import Gate, until_budget_allows
-from quorate.change.group_view import GroupView
-from quorate.change.machine import Ask, Decision, Do, Done, Read, Stop, SwitchOver, Wait, until_all
 from quorate.change.rebind import (
     Found,
     bind,
@@ -28,7 +24,11 @@ from quorate.change.rebind import (
     volume_ref,
     volumes_for,
 )
-from quorate.change.view import SetView, open_rollout, why_down
+from quorate.engine import record
+from quorate.engine.gate import Gate, until_budget_allows
+from quorate.engine.group_view import GroupView
+from quorate.engine.steps import Ask, Decision, Do, Done, Read, Stop, SwitchOver, Wait, until_all
+from quorate.engine.view import SetView, open_rollout, why_down
 from quorate.kube import Obj
 from quorate.kube.claims import (
     annotation,

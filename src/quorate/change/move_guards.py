@@ -7,12 +7,12 @@ from dataclasses import dataclass, replace
 
 from quorate.change.claims import LOST_WITH_VOLUME
 from quorate.change.copy_jobs import FULL
-from quorate.change.gate import can_switch_over
-from quorate.change.group_view import GroupView
-from quorate.change.machine import RefusedError
 from quorate.change.move import CLONE, REBUILD, RSYNC, SNAPSHOT, Move
 from quorate.change.rebind import is_tied, volume_ref
-from quorate.change.view import SetView
+from quorate.engine.gate import can_switch_over
+from quorate.engine.group_view import GroupView
+from quorate.engine.steps import RefusedError
+from quorate.engine.view import SetView
 from quorate.kube import Obj
 from quorate.kube.claims import (
     NO_PROVISIONER,

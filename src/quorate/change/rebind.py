@@ -7,8 +7,8 @@ Each function returns the next step, and None when there is nothing left to do.
 
 from collections.abc import Iterable, Mapping
 
-from quorate.change.machine import Do, Stop, Wait
-from quorate.change.view import SetView
+from quorate.engine.steps import Do, Stop, Wait
+from quorate.engine.view import SetView
 from quorate.kube import Obj
 from quorate.kube.claims import (
     CLAIM_PROTECTION,

@@ -9,11 +9,14 @@ from dataclasses import asdict, dataclass, field, replace
 from functools import partial
 from typing import Any
 
-from quorate.change import move, record
-from quorate.change.first_answers import Recorded
-from quorate.change.gate import Gate
-from quorate.change.group_view import GroupView
-from quorate.change.machine import (
+from quorate.change import move
+from quorate.change.rebind import HELD
+from quorate.engine import record
+from quorate.engine.first_answers import Recorded
+from quorate.engine.gate import Gate
+from quorate.engine.group_view import GroupView
+from quorate.engine.runner import MANAGER
+from quorate.engine.steps import (
     Ask,
     Decision,
     Do,
@@ -26,9 +29,7 @@ from quorate.change.machine import (
     WhichNodes,
     until_all,
 )
-from quorate.change.rebind import HELD
-from quorate.change.run import MANAGER
-from quorate.change.view import SetView, open_rollout, revision_of
+from quorate.engine.view import SetView, open_rollout, revision_of
 from quorate.kube import Obj
 from quorate.kube.budgets import holds_orphans
 from quorate.kube.claims import BETA_CLASS, is_growing, requested_storage, storage_class_name

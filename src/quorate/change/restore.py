@@ -8,7 +8,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from quorate.change.backups import RESTORES, Backup, content_ref, missing_data, read_contents, restore_of, unfinished
-from quorate.change.machine import Decision, Do, Done, RefusedError, Stop, Wait
 from quorate.change.restored_pod import (
     ACCOUNT,
     DRILL,
@@ -25,7 +24,8 @@ from quorate.change.restored_pod import (
     unfinished_test,
     with_address,
 )
-from quorate.change.view import CONFIG_MAPS, SetView
+from quorate.engine.steps import Decision, Do, Done, RefusedError, Stop, Wait
+from quorate.engine.view import CONFIG_MAPS, SetView
 from quorate.kube import Obj
 from quorate.kube.claims import default_class, requested_storage, volume_mode, volume_name, waits_for_consumer
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant

@@ -11,14 +11,14 @@ import orjson
 from quorate.change import restore
 from quorate.change.backups import OF_RESTORE, RESTORES, Backup, read_newest_backup
 from quorate.change.live import raise_not_found
-from quorate.change.machine import Decision, Do, Done, RefusedError, Stop, Wait, until_all
-from quorate.change.report import ChangePrinter, input_warnings
 from quorate.change.restore import Drill, plan_drill, without_velero
 from quorate.change.restored_pod import DRILL, LISTENER, new_object
-from quorate.change.run import MANAGER, Event, Judge, Show, run
 from quorate.change.trial import causes_of, copy_of, rehearse
-from quorate.change.user_checks import UserChecks
-from quorate.change.view import SetView, read_view, statefulset_ref
+from quorate.engine.report import ChangePrinter, input_warnings
+from quorate.engine.runner import MANAGER, Event, Judge, Show, run
+from quorate.engine.steps import Decision, Do, Done, RefusedError, Stop, Wait, until_all
+from quorate.engine.user_checks import UserChecks
+from quorate.engine.view import SetView, read_view, statefulset_ref
 from quorate.inputs.given import Input
 from quorate.kube import Obj, quantity
 from quorate.kube.claims import reclaim_policy, requested_storage

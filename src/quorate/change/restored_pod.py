@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from itertools import product
 from typing import Any
 
-from quorate.change.machine import Stop, Wait
+from quorate.engine.steps import Stop, Wait
 from quorate.kube import Obj
 from quorate.kube.claims import with_annotations
 from quorate.kube.clock import MINUTE

@@ -8,13 +8,13 @@ from dataclasses import asdict, dataclass, replace
 from functools import partial
 from typing import Any
 
-from quorate.change import record
 from quorate.change.crashes import crash_of
-from quorate.change.gate import Gate, until_budget_allows
-from quorate.change.group_view import GroupView
 from quorate.change.leadership import NO_LEADER, goes_last
-from quorate.change.machine import Act, Ask, Check, Decision, Do, Done, Machine, Stop, SwitchOver, Wait, until_all
-from quorate.change.view import SetView, revision_of, why_down
+from quorate.engine import record
+from quorate.engine.gate import Gate, until_budget_allows
+from quorate.engine.group_view import GroupView
+from quorate.engine.steps import Act, Ask, Check, Decision, Do, Done, Machine, Stop, SwitchOver, Wait, until_all
+from quorate.engine.view import SetView, revision_of, why_down
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, SECOND
 from quorate.kube.objects import status_of, uid_of, with_spec

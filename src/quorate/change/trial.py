@@ -5,9 +5,10 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import partial
 
-from quorate.change.group_view import GroupReader, GroupView
-from quorate.change.machine import Act, Ask, Begin, Check, Decision, Do, Done, Machine, Stop, SwitchOver, Wait
-from quorate.change.run import (
+from quorate.diagnose.api import DiagnosisRequest, Target, TargetError, diagnose_cluster, diagnose_world
+from quorate.engine.group_view import GroupReader, GroupView
+from quorate.engine.plan import Rehearsal
+from quorate.engine.runner import (
     CONFLICT,
     MANAGER,
     MAX_REPEATS,
@@ -20,8 +21,8 @@ from quorate.change.run import (
     run,
     send,
 )
-from quorate.change.view import SetView, read_view
-from quorate.diagnose.api import DiagnosisRequest, Target, TargetError, diagnose_cluster, diagnose_world
+from quorate.engine.steps import Act, Ask, Begin, Check, Decision, Do, Done, Machine, Stop, SwitchOver, Wait
+from quorate.engine.view import SetView, read_view
 from quorate.inputs.simulation import simulated_members
 from quorate.kube import Obj
 from quorate.kube.clock import MILLISECOND, MINUTE, SECOND, Duration, Instant
@@ -30,7 +31,6 @@ from quorate.kube.indexer import key_of
 from quorate.kube.objects import field_at, labels_of, name_of, uid_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.stateful_sets import PODS, parse_pod_name
-from quorate.kube.versions import DEFAULT, Kubernetes
 from quorate.kube.volume_snapshots import SNAPSHOTS
 from quorate.model.evidence import ListRequest
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
@@ -56,49 +56,6 @@ COPIED = (
 """What a change is simulated with. Secrets are never read: those that pods refer to are assumed to exist."""
 CATCH_UP: Duration = 30 * SECOND
 """How long simulated members get to rejoin."""
-
-
-@dataclass(frozen=True, slots=True)
-class Rehearsal:
-    """How a change went in a copy of the cluster.
-
-    events      its steps, at times since the beginning
-    duration    of the whole change; volumes of the simulated driver grow in 30 s each
-    away        the most pods that were not ready at once
-    restarted   the pods that were replaced or restarted
-    kubernetes  the version that was simulated
-    removed     those of `restarted` that the StatefulSet no longer has
-    """
-
-    result: Done | Stop
-    events: tuple[Event, ...]
-    duration: Duration
-    away: int
-    restarted: tuple[str, ...]
-    kubernetes: Kubernetes = DEFAULT
-    removed: tuple[str, ...] = ()
-
-    @property
-    def planned(self) -> set[str] | None:
-        """The writes that the change needs; None if it did not come to its end."""
-        has_ended = isinstance(self.result, Done) or self.result.wanted
-        return {e.text for e in self.events if e.state == "done"} if has_ended else None
-
-    @property
-    def outcome(self) -> str:
-        return self.result.summary if isinstance(self.result, Done) else self.result.reason
-
-    def data(self) -> Obj:
-        """Return it for -o json; times in seconds."""
-        began = self.events[0].at if self.events else 0
-        steps = [{"atSeconds": (e.at - began) / SECOND, "action": e.text} for e in self.events if e.state == "done"]
-        return {
-            "steps": steps,
-            "seconds": self.duration / SECOND,
-            "maxUnavailable": self.away,
-            "restarted": [name for name in self.restarted if name not in self.removed],
-            "kubernetesVersion": str(self.kubernetes),
-        }
 
 
 class Members:

@@ -165,10 +165,10 @@ def abort(**options: Any) -> int:
 def _run(verb: str, given: Input, output: str, cluster_label: str | None = None, **options: Any) -> int:
     from quorate.change.live import LiveChange
     from quorate.change.live_resize import ResizeOptions, run_resize, with_operators_way
-    from quorate.change.record import kind_of
     from quorate.change.resize import MACHINE
     from quorate.change.scale.command import run_scale
     from quorate.change.scale.steps import KIND
+    from quorate.engine.record import kind_of
     from quorate.errors import UsageError
     from quorate.model.target import TargetError
 

@@ -6,13 +6,13 @@ from functools import partial
 from typing import Any
 
 from quorate.change import guards
-from quorate.change.first_answers import FirstAnswers
 from quorate.change.live import LiveChange
 from quorate.change.live_resize import ResizeOptions, show_status
-from quorate.change.machine import RefusedError
 from quorate.change.scale import steps
-from quorate.change.switchover import commands_for
-from quorate.change.view import SetView, open_rollout
+from quorate.engine.first_answers import FirstAnswers
+from quorate.engine.steps import RefusedError
+from quorate.engine.switchover import commands_for
+from quorate.engine.view import SetView, open_rollout
 from quorate.errors import UsageError
 from quorate.kube import Obj
 from quorate.kube.objects import field_at, name_of, with_spec

@@ -10,15 +10,15 @@ from dataclasses import asdict, dataclass, replace
 from functools import cached_property
 from typing import Any
 
-from quorate.change import record
 from quorate.change.crashes import crash_of
-from quorate.change.gate import Gate
-from quorate.change.group_view import GroupView
-from quorate.change.machine import Act, Ask, Decision, Do, Done, Machine, Read, Stop, SwitchOver, Wait
 from quorate.change.rebind import Found, set_policy, volume_ref
-from quorate.change.run import MANAGER
-from quorate.change.switchover import member_of, variables_of, why_not_in_sync
-from quorate.change.view import SetView
+from quorate.engine import record
+from quorate.engine.gate import Gate
+from quorate.engine.group_view import GroupView
+from quorate.engine.runner import MANAGER
+from quorate.engine.steps import Act, Ask, Decision, Do, Done, Machine, Read, Stop, SwitchOver, Wait
+from quorate.engine.switchover import member_of, variables_of, why_not_in_sync
+from quorate.engine.view import SetView
 from quorate.kube import Obj
 from quorate.kube.claims import annotation, volume_name
 from quorate.kube.clock import HOUR, MINUTE

@@ -3,10 +3,10 @@
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 
-from quorate.change.group_view import GroupView
-from quorate.change.machine import Stop, SwitchOver, Wait
-from quorate.change.switchover import candidates, member_of, obstacle, section_of, successors, why_not_in_sync
-from quorate.change.view import SetView
+from quorate.engine.group_view import GroupView
+from quorate.engine.steps import Stop, SwitchOver, Wait
+from quorate.engine.switchover import candidates, member_of, obstacle, section_of, successors, why_not_in_sync
+from quorate.engine.view import SetView
 from quorate.kube import Obj
 from quorate.kube.budgets import refusal
 from quorate.kube.clock import SECOND, Duration

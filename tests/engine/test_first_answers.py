@@ -7,8 +7,8 @@ import pytest
 from tests.change.cluster import view
 from tests.change.group import Group, fails, reports
 
-from quorate.change.first_answers import MemberOptions, Recorded, ask_first, check_group
-from quorate.change.machine import RefusedError
+from quorate.engine.first_answers import MemberOptions, Recorded, ask_first, check_group
+from quorate.engine.steps import RefusedError
 from quorate.errors import UsageError
 
 DENIED = dict.fromkeys(("db-0", "db-1", "db-2"), fails("denied"))

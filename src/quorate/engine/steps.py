@@ -4,8 +4,8 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from quorate.change.group_view import GroupView
-from quorate.change.view import SetView
+from quorate.engine.group_view import GroupView
+from quorate.engine.view import SetView
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Duration
 from quorate.kube.objects import uid_of

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 
-from quorate.change.view import SetView
+from quorate.engine.view import SetView
 from quorate.kube import Obj
 from quorate.kube.objects import name_of, spec_of
 from quorate.kube.stateful_sets import PODS

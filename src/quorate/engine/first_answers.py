@@ -4,11 +4,11 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from quorate.change.gate import IGNORABLE, Gate, can_switch_over
-from quorate.change.group_view import GroupReader, GroupView
-from quorate.change.machine import RefusedError
-from quorate.change.switchover import candidates, commands_of, section_of, successors
-from quorate.change.view import SetView
+from quorate.engine.gate import IGNORABLE, Gate, can_switch_over
+from quorate.engine.group_view import GroupReader, GroupView
+from quorate.engine.steps import RefusedError
+from quorate.engine.switchover import candidates, commands_of, section_of, successors
+from quorate.engine.view import SetView
 from quorate.errors import UsageError
 from quorate.kube import Obj
 from quorate.model.status.group import GroupStatus, MemberStatus

@@ -11,8 +11,8 @@ from typing import TypeVar, cast, get_origin, get_type_hints
 
 import orjson
 
-from quorate.change.machine import Do, Done, Stop
-from quorate.change.view import SetView, record_ref
+from quorate.engine.steps import Do, Done, Stop
+from quorate.engine.view import SetView, record_ref
 from quorate.errors import QuorateError
 from quorate.kube import Obj
 from quorate.kube.objects import labels_of, name_of, uid_of

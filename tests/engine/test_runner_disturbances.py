@@ -25,10 +25,10 @@ from tests.change.test_resize import CLAIMS, LARGER, STATEFULSETS
 from tests.change.test_rollout import images, update
 
 from quorate.change import resize, rollout
-from quorate.change.machine import Done, Machine
-from quorate.change.record import load
 from quorate.change.rollout import Plan, change_of
 from quorate.change.trial import Members
+from quorate.engine.record import load
+from quorate.engine.steps import Done, Machine
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.stateful_sets import FROZEN, partition_of
 from quorate.simulator.faults.fault import FaultError

@@ -6,11 +6,11 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, Literal
 
-from quorate.change.group_view import GroupReader, GroupView
-from quorate.change.machine import Act, Ask, Check, Decision, Do, Done, Read, Stop, SwitchOver, Wait, WhichNodes
-from quorate.change.record import reason_to_leave
-from quorate.change.switchover import LiveGroup, switch_over
-from quorate.change.view import SetView, read_view
+from quorate.engine.group_view import GroupReader, GroupView
+from quorate.engine.record import reason_to_leave
+from quorate.engine.steps import Act, Ask, Check, Decision, Do, Done, Read, Stop, SwitchOver, Wait, WhichNodes
+from quorate.engine.switchover import LiveGroup, switch_over
+from quorate.engine.view import SetView, read_view
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.objects import uid_of

@@ -12,11 +12,11 @@ from tests.change.test_resize import WAL
 from tests.change.test_rollout import copy_of, images, update
 
 from quorate.change import resize, rollout
-from quorate.change.gate import DNS_SECONDS, Gate
-from quorate.change.group_view import GroupReader
-from quorate.change.machine import Done, Stop, SwitchOver
 from quorate.change.rollout import Plan
 from quorate.change.trial import rehearse_change
+from quorate.engine.gate import DNS_SECONDS, Gate
+from quorate.engine.group_view import GroupReader
+from quorate.engine.steps import Done, Stop, SwitchOver
 from quorate.kube.clock import SECOND
 from quorate.software.queries import Peer
 from quorate.sources.cluster.connection import RequestError

@@ -11,13 +11,14 @@ from tests.change.test_leadership import QUICK, AfterDeleting, add, lead, led_by
 from tests.change.test_resize import LARGER, WAL
 from tests.change.test_rollout import STATEFULSETS, check_as_before, copy_of, images, update
 
-from quorate.change import record, resize, rollout
-from quorate.change.group_view import GroupReader, GroupView
-from quorate.change.machine import Done, RefusedError, Stop
+from quorate.change import resize, rollout
 from quorate.change.resize import check_drains
 from quorate.change.rollout import Plan, change_of
-from quorate.change.run import Event, run
 from quorate.change.trial import Members, begin_and_run, rehearse_change, send_first
+from quorate.engine import record
+from quorate.engine.group_view import GroupReader, GroupView
+from quorate.engine.runner import Event, run
+from quorate.engine.steps import Done, RefusedError, Stop
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.fix import Create, Patch
 from quorate.model.leaders import Leaders

@@ -9,8 +9,8 @@ from msgspec.structs import replace
 from tests.change.group import Group, fails, reports
 from tests.recorded_members import load, replay
 
-from quorate.change import switchover
-from quorate.change.switchover import LiveGroup, Result, commands_of, member_of, successors, switch_over
+from quorate.engine import switchover
+from quorate.engine.switchover import LiveGroup, Result, commands_of, member_of, successors, switch_over
 from quorate.kube.clock import SECOND
 from quorate.model.status.group import GroupStatus
 from quorate.software.queries import Action, Switchover

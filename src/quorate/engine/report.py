@@ -13,8 +13,8 @@ from quorate.report.document import Block, Document, Paragraph, Span, Style, cod
 from quorate.report.formats import Formats
 
 if TYPE_CHECKING:
-    from quorate.change.run import Event
-    from quorate.change.trial import Rehearsal
+    from quorate.engine.plan import Rehearsal
+    from quorate.engine.runner import Event
 
 STYLES: Mapping[str, Style] = {
     **dict.fromkeys(("done", "unneeded", "restorable", "starts"), "good"),
