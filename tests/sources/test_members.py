@@ -59,3 +59,16 @@ def test_the_queries_can_be_made_for_the_pods_that_were_recorded(name):
             name for name, query in status_section(software).queries.items() if [*requests_for(software, query, pod, 5)]
         }
         assert fitting == set(recording["replies"][member.name])
+
+
+@pytest.mark.parametrize(("needed", "can_lose"), [(1, 1), (2, 0)])
+def test_only_the_primary_counts_its_replicas_for_min_replicas_to_write(needed, can_lose):
+    """With that setting every Redis server prints the count, and a replica has no replicas."""
+    recording = load("redis-sentinel/healthy")
+    for replies in recording["replies"].values():
+        for reply in replies["server"]:
+            good = 2 if "role:master" in reply["text"] else 0
+            reply["text"] += f"min_slaves_good_slaves:{good}\r\nneeds_replicas:{needed}\n"
+    evidence, application = replay(recording)
+    group = GroupStatus(application, evidence.answers)
+    assert (group.problems, group.can_lose) == ((), can_lose)

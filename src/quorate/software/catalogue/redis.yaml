@@ -200,14 +200,15 @@ status:
       full: >-
         ${f.?maxmemory.orValue('0') != '0' && int(f.used_memory) - int(f.?mem_not_counted_for_evict.orValue('0')) > int(f.maxmemory) &&
         (f.maxmemory_policy == 'noeviction' || f.maxmemory_policy.startsWith('volatile') && !server.text.matches('expires=[1-9]'))}
-      # Replicas beyond those that it needs for a write. Without CONFIG it is only known that it needs one.
-      spare: ${f.?min_slaves_good_slaves.optMap(good, int(good) - int(f.?needs_replicas.orValue('1')))}
       # Cluster: ID, address, flags, primary, four other fields, and slots.
       nodes: ${server.text.findAll(r'(?m)^[0-9a-f]{40} .*').map(line, line.split(' ')).filter(node, !node[2].contains('handshake'))}
       me: ${nodes.filter(node, node[2].contains('myself'))[?0]}
       slots: ${nodes.filter(node, node[0] in [me[0], me[3]] && size(node) > 8 && !node[8].startsWith('['))[?0][?8]}
       is_empty: ${me != null && slots == null}
       leads: ${is_primary && !is_empty}
+      # Replicas beyond those that it needs for a write. Without CONFIG it is only known that it needs one.
+      # Only a primary's count matters: a replica prints it too, as 0.
+      spare: "${leads ? f.?min_slaves_good_slaves.optMap(good, int(good) - int(f.?needs_replicas.orValue('1'))) : optional.none()}"
       is_alone: ${size(nodes) == 1 && is_empty}
       unserved: "${me == null || is_alone ? 0 : 16384 - int(f.cluster_slots_assigned) + int(f.cluster_slots_fail)}"
       is_cut_off: ${me != null && f.cluster_state == 'fail' && f.cluster_slots_pfail != '0'}
