@@ -1,6 +1,7 @@
 """Resizing a StatefulSet: whatever interrupts it, no pod restarts, no claim is lost, and it can be resumed or aborted."""
 
 from collections.abc import Callable
+from dataclasses import asdict
 from functools import partial
 from typing import Any
 
@@ -8,6 +9,7 @@ import pytest
 from tests.change.cluster import (
     NAME,
     NAMESPACE,
+    KilledError,
     Writer,
     go_on,
     identities,
@@ -20,13 +22,14 @@ from tests.change.cluster import (
 
 from quorate.change import resize
 from quorate.change.guards import EBS, check_repository, check_set, choose_sizes, notes_on_driver, notes_on_nodes
+from quorate.change.move import Move
 from quorate.change.trial import Members
 from quorate.engine.runner import Event, run
 from quorate.engine.steps import Done, RefusedError, Stop
 from quorate.kube.claims import STORAGE_PROVISIONER
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.external_owners import LAST_APPLIED
-from quorate.model.fix import Delete
+from quorate.model.fix import Create, Delete
 from quorate.simulator.world import World
 from quorate.sources.cluster.connection import RequestError
 
@@ -97,6 +100,51 @@ def test_a_killed_process_can_be_followed_by_another_after_each_write(settled: b
             assert isinstance(go_on(world, resize.MACHINE), Done), (number, end)
             check_untouched(world, pods, claims)
             assert template_size(world) == size
+
+
+STRATEGIES = {
+    "plain": {"type": "RollingUpdate"},
+    "on-delete": {"type": "OnDelete"},
+    "partition": {"type": "RollingUpdate", "rollingUpdate": {"partition": 1}},
+}
+REPLACEMENTS = {
+    "expand": LARGER,
+    "add-claim": partial(LARGER, sizes={}, added=[{"name": "wal", "size": "1Gi", "path": "/wal", "container": "db"}]),
+    "move": partial(LARGER, sizes={"data": "512Mi"}, move=asdict(Move(sizes={"data": "512Mi"}))),
+}
+
+
+@pytest.mark.parametrize("strategy", STRATEGIES)
+@pytest.mark.parametrize("change", REPLACEMENTS)
+@pytest.mark.parametrize("end", ["resume", "abort"])
+def test_the_update_strategy_is_afterwards_exactly_as_before(strategy: str, change: str, end: str) -> None:
+    class KilledAfterRecreation(Writer):
+        def after_write(self, do: Any) -> None:
+            if isinstance(do, Create) and do.ref.kind == "StatefulSet":
+                raise KilledError
+
+    world = world_with_set(replicas=2, updateStrategy=STRATEGIES[strategy])
+    before = spec_of(world)["updateStrategy"]
+    check_set(view(world))
+    with pytest.raises(KilledError):
+        start(world, REPLACEMENTS[change], resize.MACHINE, KilledAfterRecreation(world))
+    if end == "abort":
+        send(world, resize.abort)
+    result = go_on(world, resize.MACHINE)
+    assert isinstance(result, Done), result
+    assert spec_of(world)["updateStrategy"] == before
+
+
+def test_pods_with_an_older_template_under_on_delete_do_not_prevent_an_expansion() -> None:
+    world = world_with_set(updateStrategy={"type": "OnDelete"})
+    world.client().patch(STATEFULSETS, NAMESPACE, NAME, {"spec": {"template": {"metadata": {"labels": {"v": "2"}}}}})
+    world.run_for(MINUTE)
+    pods = identities(world, "pods")
+    with pytest.raises(RefusedError, match="older template"):
+        check_set(view(world))
+    check_set(view(world), restarts=False)
+    assert isinstance(start(world, LARGER, resize.MACHINE), Done)
+    assert identities(world, "pods") == pods
 
 
 def test_a_set_that_somebody_creates_again_with_its_old_size_is_replaced_again_but_not_forever(settled: bytes) -> None:

@@ -12,7 +12,7 @@ from quorate.kube.claims import STORAGE_PROVISIONER, annotation, is_growing, req
 from quorate.kube.objects import controller_of, labels_of, metadata_of, name_of, spec_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.quantity import canonical, compare
-from quorate.kube.stateful_sets import ordinals, pod_name, template_names
+from quorate.kube.stateful_sets import is_on_delete, ordinals, pod_name, template_names
 from quorate.model.application import Application
 from quorate.model.command import describe, kubectl, quorate
 from quorate.model.external_owners import (
@@ -33,7 +33,13 @@ EBS = ("ebs.csi.aws.com", "ebs.csi.eks.amazonaws.com", "kubernetes.io/aws-ebs")
 
 
 def check_set(
-    view: SetView, *, needs_members: bool = True, repairs: bool = False, otherwise: str = "", of_volumes: bool = False
+    view: SetView,
+    *,
+    needs_members: bool = True,
+    repairs: bool = False,
+    otherwise: str = "",
+    of_volumes: bool = False,
+    restarts: bool = True,
 ) -> Obj:
     """Return the StatefulSet if any change may begin now. Raises RefusedError.
 
@@ -41,6 +47,7 @@ def check_set(
     repairs         whether one pod may be down, as the change begins with that one
     otherwise       what the user can do while a pod is unavailable
     of_volumes      whether volumes get another size or class, for which an operator has a way of its own
+    restarts        whether pods restart. If none does, pods with an older template do no harm under OnDelete
     """
     obj, label = view.obj, view.ref.argument
     assert obj is not None
@@ -48,7 +55,7 @@ def check_set(
     if is_terminating(obj):
         reasons.append(f"{label} is being deleted")
     if needs_members:
-        if rollout := open_rollout(view):
+        if (restarts or not is_on_delete(obj)) and (rollout := open_rollout(view)):
             reasons.append(
                 f"a rollout of {label} is not complete ({rollout}): finish or undo it first "
                 f"({view.rollout_command('status')})"

@@ -76,7 +76,9 @@ def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
         )
     try:
         otherwise = "if a full disk keeps it down, add --claims-only" if options.storage else ""
-        obj = guards.check_set(view, needs_members=not claims_only, otherwise=otherwise, of_volumes=of_volumes)
+        obj = guards.check_set(
+            view, needs_members=not claims_only, otherwise=otherwise, of_volumes=of_volumes, restarts=False
+        )
         sizes = guards.choose_sizes(view, obj, options.storage, claims_only=claims_only)
         classes = guards.by_template(view, obj, "--storage-class", options.storage_class)
         unmoved = guards.choose_fields(view, obj, fields)
@@ -87,6 +89,8 @@ def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
         moves = [view.members[ordinal] for ordinal in move.pending(view)]
         guards.check_classes(change.writer, fields)
         added = guards.choose_volumes(view, obj, options.volumes) if options.volumes else []
+        if added or moves:
+            guards.check_set(view)
         if added and moves:
             raise RefusedError("--add-claim cannot be combined with a move: make one change after the other")
         if not claims_only:

@@ -55,6 +55,7 @@ from quorate.kube.quantity import compare
 from quorate.kube.stateful_sets import (
     FROZEN,
     claim_templates,
+    is_on_delete,
     is_unobserved,
     min_ready_seconds,
     ordinals,
@@ -63,7 +64,7 @@ from quorate.kube.stateful_sets import (
     template_names,
 )
 from quorate.model.command import kubectl, quorate
-from quorate.model.fix import Create, Delete, ObjectRef
+from quorate.model.fix import Create, Delete, ObjectRef, merge_difference
 from quorate.model.kubectl import command_for
 from quorate.model.wording import verb
 
@@ -453,7 +454,7 @@ def _replace(view: SetView, obj: Obj, change: Change) -> Decision:
                 "at the source first (Git, or the chart's values), then resume"
             )
         return record.update(view, f"record that another client recreated {label}", asdict(_taken_from(obj, change)))
-    if rollout := open_rollout(view):
+    if not is_on_delete(obj) and (rollout := open_rollout(view)):
         hint = f"recreating the StatefulSet would lose its rollout state: {view.rollout_command('status')}"
         return Wait(f"until the rollout of {label} is complete ({rollout})", 10 * MINUTE, hint)
     # Pods that wait for a volume keep lost ones away, until the old StatefulSet is restored.
@@ -505,7 +506,9 @@ def _finish(view: SetView, obj: Obj, change: Change) -> Decision:
                 f"{label} would restart {', '.join(restarted)} with a different pod template. Its partition "
                 f"prevents that: compare the revisions before you lower it ({view.rollout_command('history')})"
             )
-        return Do.patch(f"restore the update strategy and PVC retention policy of {label}", obj, {"spec": settings})
+        # A merge patch keeps what it does not name, so a partition that was absent has to be removed with null.
+        restored = merge_difference({name: spec.get(name) for name in settings}, settings)
+        return Do.patch(f"restore the update strategy and PVC retention policy of {label}", obj, {"spec": restored})
     if change.added and (behind := restarted or view.unready(ordinals(obj))):
         return Wait(until_all(behind, "updated and ready"), 10 * MINUTE)
     managers = meta.get("managedFields")
