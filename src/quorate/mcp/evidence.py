@@ -13,7 +13,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import time_text
 from quorate.model.evidence import Evidence, is_namespaced, without_empty_spec
 from quorate.model.external_owners import LAST_APPLIED
-from quorate.model.redaction import MASK, may_be_secret, sanitize_data
+from quorate.model.redaction import MASK, may_be_secret, sanitize_data, without_opaque_data
 from quorate.model.target import TargetError, unknown_kind
 from quorate.report.data import yaml_text
 from quorate.sources.cluster.client import LOG_LINES
@@ -45,9 +45,9 @@ def manifest(obj: Obj) -> str:
         meta["annotations"] = without(annotations, LAST_APPLIED)
     shown = without_empty_spec({**obj, "metadata": meta})
     is_release = obj["kind"] == "ConfigMap" and (meta.get("labels") or {}).get("owner") == "helm"
-    for field in shown.keys() & ({"binaryData", "data"} if is_release else {"binaryData"}):
-        shown[field] = dict.fromkeys(shown[field] or (), MASK)
-    return yaml_text(_masked(shown))
+    if is_release and "data" in shown:
+        shown["data"] = dict.fromkeys(shown["data"] or (), MASK)
+    return yaml_text(_masked(without_opaque_data(shown)))
 
 
 def _masked(value: Any) -> Any:

@@ -9,11 +9,13 @@ in a sentence has neither. All expressions take linear time: they start at the b
 
 import base64
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import fields, is_dataclass
 from functools import lru_cache
 from typing import Any
+
+import orjson
 
 from quorate.kube import Obj
 from quorate.kube.regexes import lazy_regex
@@ -185,6 +187,11 @@ _FORMS = (
         "",
         r"(?<![\w+/=.-])(?=\S{64})(?=[\w+]{0,40}[A-Z][\w+/]{0,40}[a-z])(?P<bare>[A-Za-z\d+/]{64}(?:[A-Za-z\d+/]{6})?)(?![\w+/=.-])",
     ),
+    # Copies of objects that Helm and operators keep in base64: gzip (also encoded twice), zip, JSON, YAML
+    *(
+        (start.lower(), rf"(?<![\w+/-])(?P<bare>{start}[\w+/-]{{24,}}+=*)")
+        for start in ("H4sI", "SDRzSU", "UEsDB", "eyJ", "W3si", "YXBpVmVyc2lvbj")
+    ),
     # JWTs, hashes of passwords, and tokens with the prefix of their issuer
     ("eyj", r"(?<![\w-])(?P<bare>eyJ[\w-]{8,}+\.[\w.-]*)"),
     ("$", r"(?P<bare>(?:\$2[aby]\$\d\d\$|\$argon2id?\$|SCRAM-SHA-256\$)[\w./+=$:,]{20,})"),
@@ -197,6 +204,16 @@ _FORMS = (
 _PATTERNS = tuple((hint, lazy_regex(pattern)) for hint, pattern in _FORMS)
 """(what the text in lower case must contain, expression). Most text needs none of them compiled."""
 _NAME_HINT = lazy_regex("pass|pw|secret|token|key|auth|credential|cookie|sig|session|salt")
+
+# -- secrets in a copy of an object, such as kubectl's last-applied-configuration
+
+MAX_NESTING = 3
+"""Levels of JSON within JSON that are searched: a message quotes a patch that has an annotation that has a file."""
+_BETWEEN_QUOTES = lazy_regex(r'(?:[^"\\\n]|\\.)++')
+_JSON_CHARACTER = lazy_regex(r'\\u(?P<code>[0-9a-fA-F]{4})|\\(?P<letter>["\\/nrt])|.')
+_JSON_ESCAPES = {"n": "\n", "r": "\r", "t": "\t"}
+_SECRET_MANIFEST = lazy_regex(r"""(?m)^[ -]*+kind: ["']?Secret["']? *$""")
+_SECRET_DATA = lazy_regex(r"(?m)^[ -]*+(?:data|stringData):")
 
 
 def sanitize(text: str) -> str:
@@ -248,8 +265,46 @@ def sanitize_data(value: Any, name: str = "") -> Any:
     return value
 
 
+def without_opaque_data(value: Any) -> Any:
+    """Mask the parts of an object, and of copies within it, in which no secret is recognised: a Secret's values, and binaryData.
+
+    Their keys stay. The result still needs `sanitize_data`.
+    """
+    if isinstance(value, str):
+        if _SECRET_MANIFEST.search(value) and _SECRET_DATA.search(value):
+            return MASK
+        return _within_json(value, without_opaque_data)
+    if isinstance(value, list):
+        return [without_opaque_data(item) for item in value]
+    if not isinstance(value, dict):
+        return value
+    result = {key: without_opaque_data(item) for key, item in value.items()}
+    for field in ("data", "stringData") if value.get("kind") == "Secret" else ("binaryData",):
+        if isinstance(value.get(field), dict):
+            result[field] = {key: MASK if item else item for key, item in value[field].items()}
+    return result
+
+
+def _within_json(text: str, mask: Callable[[Any], Any]) -> str:
+    """Apply `mask` to the data of a text that is a JSON object or array. A text in which it finds nothing stays as it is."""
+    if not text.lstrip().startswith(("{", "[")):
+        return text
+    try:
+        data = orjson.loads(text)
+        masked = mask(data)
+        return text if masked == data else orjson.dumps(masked).decode()
+    except orjson.JSONDecodeError:
+        return text
+    except (RecursionError, orjson.JSONEncodeError):  # nested too deeply to be searched
+        return MASK
+
+
 def _sanitized(text: str, name: str) -> str:
-    return MASK if is_secret(name, text) else sanitize_code(text) if name == "commands" else sanitize(text)
+    if is_secret(name, text):
+        return MASK
+    if name == "commands":
+        return sanitize_code(text)
+    return sanitize(_within_json(text, sanitize_data))
 
 
 _sanitized_cached = lru_cache(maxsize=4096)(_sanitized)
@@ -287,8 +342,10 @@ def _redact(text: str) -> str:
 _redact_cached = lru_cache(maxsize=4096)(_redact)
 
 
-def _secrets(text: str) -> Iterator[tuple[int, int]]:
+def _secrets(text: str, nesting: int = 0) -> Iterator[tuple[int, int]]:
     """Yield the start and the end of each secret. They may overlap."""
+    if nesting < MAX_NESTING and "\\" in text and '"' in text:
+        yield from _escaped_secrets(text, nesting)
     lower = text.lower()
     for pattern in [pattern for hint, pattern in _PATTERNS if hint in lower]:
         for match in pattern.finditer(text):
@@ -302,6 +359,24 @@ def _secrets(text: str) -> Iterator[tuple[int, int]]:
         if is_new and _is_secret_name(name["name"]) and _has_value(name) and (value := _VALUE.match(text, name.end())):
             position = value.end()
             yield from _value_span(value)
+
+
+def _escaped_secrets(text: str, nesting: int) -> Iterator[tuple[int, int]]:
+    """Yield the secrets that the escapes of JSON strings hide. Go also escapes "<", ">" and "&"."""
+    for string in _BETWEEN_QUOTES.finditer(text):
+        if "\\" not in string[0] or not text.endswith('"', 0, string.start()):
+            continue
+        characters = list(_JSON_CHARACTER.finditer(text, *string.span()))
+        for start, end in _secrets("".join(map(_unescaped, characters)), nesting + 1):
+            yield characters[start].start(), characters[end - 1].end()
+
+
+def _unescaped(character: re.Match[str]) -> str:
+    if character["code"]:
+        return chr(int(character["code"], 16))
+    if letter := character["letter"]:
+        return _JSON_ESCAPES.get(letter, letter)
+    return character[0]
 
 
 def _yaml_secrets(text: str) -> Iterator[tuple[int, int]]:

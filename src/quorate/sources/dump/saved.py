@@ -12,7 +12,7 @@ import msgspec
 from quorate.kube.clock import SECOND
 from quorate.model.evidence import Evidence, UnreadResource
 from quorate.model.measurements import Sign
-from quorate.model.redaction import sanitize, sanitize_data
+from quorate.model.redaction import sanitize, sanitize_data, without_opaque_data
 from quorate.model.status.answers import Answer
 from quorate.sources.dump.files import DumpError, DumpFile
 from quorate.system.files import replace_file
@@ -101,7 +101,7 @@ def save(evidence: Evidence, folder: Path) -> None:
     # The answers come first: objects without them could pass for a healthy group.
     contents = {
         SAVED_FILE: msgspec.to_builtins(saved),
-        OBJECTS_FILE: {"apiVersion": "v1", "kind": "List", "items": items},
+        OBJECTS_FILE: {"apiVersion": "v1", "kind": "List", "items": without_opaque_data(items)},
     }
     try:
         folder.mkdir(parents=True, exist_ok=True)
