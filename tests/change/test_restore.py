@@ -364,7 +364,7 @@ class Velero(Writer):
                 (
                     "VolumeSnapshotContent",
                     CONTENTS,
-                    {"name": "generated"},
+                    {"name": "generated", "annotations": {"sim.quorate.dev/restore-size": "1Gi"}},
                     {
                         "deletionPolicy": "Delete",
                         "driver": DRIVER,

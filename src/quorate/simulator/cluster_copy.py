@@ -18,6 +18,7 @@ from quorate.model.references import referenced_objects
 from quorate.simulator.apiserver.store import Store
 from quorate.simulator.bootstrap import NAMESPACES, bootstrap_objects
 from quorate.simulator.nodes.csi.driver import DISK_DRIVER, DRIVER, FAULT
+from quorate.simulator.nodes.csi.snapshotter import RESTORE_SIZE
 from quorate.simulator.nodes.simulated.annotations import REGISTRY_DOWN
 from quorate.simulator.world import World, create_world
 from quorate.simulator.world_config import WorldConfig
@@ -91,7 +92,8 @@ def simulated(resource: str, obj: Obj) -> Obj:
     if resource == SNAPSHOTS and source_claim(obj):  # The simulated driver has a default class.
         return {**obj, "spec": without(obj["spec"], "volumeSnapshotClassName")}
     if resource == CONTENTS:
-        return {**obj, "spec": {**obj["spec"], "driver": DRIVER}}
+        # Only the real storage can tell whether it has the handle.
+        return with_annotations({**obj, "spec": {**obj["spec"], "driver": DRIVER}}, {RESTORE_SIZE: "0"})
     if resource == "pods" and obj["spec"].get("restartPolicy") == "Never":
         return with_annotations(obj, {FAULT: "Succeeded"})
     return obj

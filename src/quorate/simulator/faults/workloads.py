@@ -1,6 +1,6 @@
 """Faults of workloads and of what they run on: pods, nodes, registries and storage."""
 
-from quorate.kube import Obj
+from quorate.kube import Obj, quantity
 from quorate.kube.claims import CLAIMS, VOLUMES
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.errors import StatusError
@@ -23,7 +23,7 @@ from quorate.simulator.faults.targets import (
     writer,
 )
 from quorate.simulator.loop import TimerHandle
-from quorate.simulator.nodes.csi.driver import FAULT, PROVISION_AFTER
+from quorate.simulator.nodes.csi.driver import FAULT, MAX_SIZE, PROVISION_AFTER
 from quorate.simulator.nodes.simulated.annotations import DOWN, HUNG, KILLED_AT, NETWORK, REGISTRY_DOWN
 
 
@@ -289,6 +289,37 @@ def expansion_failing(world: World, *, storage_class: str) -> OldValues:
     When the fault ends, the next retry of each PVC succeeds, at most five minutes later.
     """
     return annotate_classes(world, storage_class, FAULT, "ExpansionFailed")
+
+
+@fault(
+    subject("storage_class", "storageclass/NAME; default: all", "", of=("StorageClass",)),
+    Parameter("above", "the largest size that the driver accepts; default: it refuses every expansion", "0"),
+    examples=("quorate sim fault inject expansion-infeasible sc/standard --above 100Gi",),
+    undo=restore_all,
+)
+def expansion_infeasible(world: World, *, storage_class: str, above: str) -> OldValues:
+    """The CSI driver refuses a size as out of range: the PVC gets ControllerResizeInfeasible.
+
+    Waiting does not help. The request can be lowered to any size above the PVC's capacity.
+    """
+    try:
+        quantity.parse(above)
+    except ValueError:
+        raise FaultError(f"--above: {above!r} is not a size, such as 100Gi") from None
+    return annotate_classes(world, storage_class, MAX_SIZE, above)
+
+
+@fault(
+    subject("storage_class", "storageclass/NAME; default: all", "", of=("StorageClass",)),
+    examples=("quorate sim fault inject expansion-offline sc/standard",),
+    undo=restore_all,
+)
+def expansion_offline(world: World, *, storage_class: str) -> OldValues:
+    """The CSI driver expands only volumes that no pod uses: other PVCs get ControllerResizeError.
+
+    Deleting the pod of a StatefulSet does not help, as it is replaced at once. After a scale-down the volume grows.
+    """
+    return annotate_classes(world, storage_class, FAULT, "ExpansionOffline")
 
 
 def _undo_volume_lost(world: World, undo_data: Obj) -> None:

@@ -78,7 +78,7 @@ CLAIM_REFUSALS: list[tuple[Obj, list[str]]] = [
         {
             "accessModes": ["ReadWriteOnce"],
             "resources": {"requests": {"storage": "1Gi"}},
-            "dataSource": {"kind": "Disk", "name": "d"},
+            "dataSourceRef": {"kind": "Disk", "name": "d"},
         },
         [
             "spec.dataSource: Invalid value: \"Disk\": must be 'PersistentVolumeClaim' when referencing the "

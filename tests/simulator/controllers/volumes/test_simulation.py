@@ -91,7 +91,7 @@ def test_a_volume_grows_and_then_its_file_system(w: World) -> None:
     w.run_for(MINUTE)
     waiting = status(w)
     assert waiting["capacity"] == {"storage": "1Gi"} and waiting["allocatedResources"] == {"storage": "3Gi"}
-    assert [c["type"] for c in waiting["conditions"]] == ["FileSystemResizePending"]
+    assert [c["type"] for c in waiting["conditions"]] == ["Resizing", "FileSystemResizePending"]
     with pytest.raises(StatusError):
         grow(w, "512Mi")
     pod(w)

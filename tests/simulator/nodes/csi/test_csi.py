@@ -201,7 +201,7 @@ def test_the_disk_is_expanded() -> None:
     assert [c["type"] for c in begun.body["status"]["conditions"]] == ["Resizing"]
     assert grown.body == {"spec": {"capacity": {"storage": "2Gi"}}}
     assert pending.body["status"]["allocatedResourceStatuses"] == {"storage": "NodeResizePending"}
-    assert pending.body["status"]["conditions"][0]["message"] == (
+    assert pending.body["status"]["conditions"][1]["message"] == (
         "Waiting for user to (re-)start a pod to finish file system resize of volume on node."
     )
     assert events(plan) == [

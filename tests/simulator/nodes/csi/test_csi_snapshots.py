@@ -9,6 +9,7 @@ from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
 from quorate.kube.volume_snapshots import BOUND_FINALIZER, CLAIM_FINALIZER, SOURCE_FINALIZER
 from quorate.simulator.apiserver.http import HttpRequest
+from quorate.simulator.nodes.csi.provisioner import CLONE_FINALIZER, RESTORE_FINALIZER
 from quorate.simulator.world import World, WorldConfig, create_world
 
 Obj = dict[str, Any]
@@ -35,7 +36,7 @@ class Simulation:
         if source:
             kind, _, named = source.partition("/")
             group = "" if kind == "PersistentVolumeClaim" else "snapshot.storage.k8s.io" if "Volume" in kind else "x.io"
-            spec["dataSource"] = {**({"apiGroup": group} if group else {}), "kind": kind, "name": named}
+            spec["dataSourceRef"] = {**({"apiGroup": group} if group else {}), "kind": kind, "name": named}
         spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": size}}, **spec}
         self.client.create(CLAIMS, {"metadata": {"name": name, "namespace": "default"}, "spec": spec})
 
@@ -376,12 +377,13 @@ def test_a_snapshot_is_kept_while_it_is_restored(on: Simulation) -> None:
     on.snap()
     on.claim("back", "2Gi", "VolumeSnapshot/s")
     on.mark(CLAIMS, "back", {"sim.quorate.dev/fault": "ProvisioningFailed"}, "default")
+    assert RESTORE_FINALIZER in on.get(SNAPSHOTS, "s")["metadata"]["finalizers"]
     on.client.delete(SNAPSHOTS, "default", "s")
     on.go(10 * SECOND)
     assert on.events("s", "SnapshotDeletePending") == ["SnapshotDeletePending: Snapshot is being used to restore a PVC"]
     on.mark(CLAIMS, "back", {"sim.quorate.dev/fault": None}, "default")
     on.go(5 * MINUTE)
-    assert on.phase("back") == "Bound" and on.get(SNAPSHOTS, "s") is not None
+    assert on.phase("back") == "Bound"
     on.go(15 * MINUTE)
     assert on.get(SNAPSHOTS, "s") is None
 
@@ -524,3 +526,94 @@ def test_deleting_a_namespace_deletes_its_snapshots(on: Simulation) -> None:
     on.go(MINUTE)
     assert on.world.get("namespaces", "", "n") is None
     assert not on.world.reader.list(CONTENTS)
+
+
+SNAPSHOT = {"apiGroup": "snapshot.storage.k8s.io", "kind": "VolumeSnapshot", "name": "missing"}
+
+
+@pytest.mark.parametrize(
+    "spec",
+    [
+        {"dataSource": {"kind": "VolumeSnapshot", "name": "missing"}},
+        {"dataSource": {**SNAPSHOT, "apiGroup": API}},
+        {"dataSource": {"apiGroup": "x.io", "kind": "Backup", "name": "b"}},
+        {"dataSourceRef": {**SNAPSHOT, "namespace": "other"}},
+        {"dataSourceRef": {**SNAPSHOT, "namespace": "default"}},
+    ],
+)
+def test_a_dropped_source_gives_an_empty_volume(on: Simulation, spec: Obj) -> None:
+    on.claim("back", **spec)
+    on.go(SECOND)
+    assert on.phase("back") == "Bound"
+    assert not {"dataSource", "dataSourceRef"} & on.get(CLAIMS, "back")["spec"].keys()
+
+
+def import_handle(on: Simulation, handle: str, policy: str) -> None:
+    """Create the VolumeSnapshot `second` for a handle."""
+    spec = {
+        "driver": "csi.sim.quorate.dev",
+        "deletionPolicy": policy,
+        "source": {"snapshotHandle": handle},
+        "volumeSnapshotRef": {"name": "second", "namespace": "default"},
+    }
+    on.client.create(
+        CONTENTS, {"apiVersion": API, "kind": "VolumeSnapshotContent", "metadata": {"name": "c"}, "spec": spec}
+    )
+    on.snap("second", source={"volumeSnapshotContentName": "c"})
+    on.go(MINUTE)
+
+
+def test_an_unknown_handle_is_an_error(on: Simulation) -> None:
+    import_handle(on, "unknown", "Retain")
+    assert on.status("second")["readyToUse"] is False
+    assert "can not find snapshot" in on.status("second")["error"]["message"]
+
+
+@pytest.mark.parametrize(("policy", "phase"), [("Retain", "Bound"), ("Delete", "Pending")])
+def test_a_second_content_with_delete_destroys_the_data_of_the_first(on: Simulation, policy: str, phase: str) -> None:
+    on.snap()
+    import_handle(on, on.bound()["status"]["snapshotHandle"], policy)
+    assert on.status("second")["restoreSize"] == "2Gi"
+    on.client.delete(SNAPSHOTS, "default", "second")
+    on.go(MINUTE)
+    on.claim("back", "2Gi", "VolumeSnapshot/s")
+    on.go(MINUTE)
+    assert on.status()["readyToUse"]
+    assert on.phase("back") == phase
+
+
+def test_retained_data_outlives_its_content(on: Simulation) -> None:
+    on.class_("keep", deletionPolicy="Retain")
+    on.snap(chosen="keep")
+    content = on.bound()
+    on.client.delete(SNAPSHOTS, "default", "s")
+    on.client.delete(CONTENTS, "", content["metadata"]["name"])
+    on.go(MINUTE)
+    assert not on.world.reader.list(CONTENTS)
+    import_handle(on, content["status"]["snapshotHandle"], "Retain")
+    assert on.status("second")["readyToUse"]
+
+
+def test_a_snapshot_that_is_deleted_before_the_first_consumer_is_not_restored(on: Simulation) -> None:
+    on.snap()
+    on.claim("back", "2Gi", "VolumeSnapshot/s", storageClassName="topology-aware")
+    on.client.delete(SNAPSHOTS, "default", "s")
+    node = on.world.reader.list("nodes")[0]["metadata"]["name"]
+    on.mark(CLAIMS, "back", {"volume.kubernetes.io/selected-node": node}, "default")
+    on.go(20 * MINUTE)
+    assert on.events("back", "ProvisioningFailed")[0].endswith("snapshot s is being deleted")
+    assert on.phase("back") == "Pending"
+    on.client.delete(CLAIMS, "default", "back")
+    on.go(MINUTE)
+    assert on.get(SNAPSHOTS, "s") is None
+
+
+def test_the_source_of_a_clone_keeps_its_finalizer_until_it_is_deleted(on: Simulation) -> None:
+    on.claim("copy", "2Gi", "PersistentVolumeClaim/data")
+    on.go(MINUTE)
+    on.client.delete(CLAIMS, "default", "copy")
+    on.go(MINUTE)
+    assert CLONE_FINALIZER in on.get(CLAIMS, "data")["metadata"]["finalizers"]
+    on.client.delete(CLAIMS, "default", "data")
+    on.go(SECOND)
+    assert on.get(CLAIMS, "data") is None

@@ -2,7 +2,8 @@
 
 from base64 import b64encode
 
-from quorate.kube import Obj
+from quorate.kube import Obj, volume_snapshots
+from quorate.kube.objects import without
 from quorate.simulator.apiserver.defaults.copy_on_write import (
     ZERO,
     defaulter,
@@ -66,8 +67,23 @@ def default_claim(obj: Obj) -> Obj:
     spec = obj.get("spec")
     if spec is None:
         return obj
-    new = default_data_sources(default_claim_spec(spec))
+    new = default_data_sources(drop_unsupported_sources(default_claim_spec(spec)))
     return obj if new is spec else {**obj, "spec": new}
+
+
+def drop_unsupported_sources(spec: Obj) -> Obj:
+    """Remove the sources that the API server drops without a warning, after which the PVC binds an empty volume.
+
+    These are a `dataSourceRef` with a namespace, as CrossNamespaceVolumeDataSource is off, and a lone `dataSource` that is
+    neither a PVC nor a VolumeSnapshot (DropDisabledFields, EnforceDataSourceBackwardsCompatibility).
+    """
+    if (spec.get("dataSourceRef") or {}).get("namespace"):
+        spec = without(spec, "dataSourceRef")
+    source = spec.get("dataSource")
+    if source is None or spec.get("dataSourceRef") is not None:
+        return spec
+    supported = (("", "PersistentVolumeClaim"), (volume_snapshots.GROUP, volume_snapshots.KIND))
+    return spec if (source.get("apiGroup") or "", source.get("kind")) in supported else without(spec, "dataSource")
 
 
 def default_data_sources(spec: Obj) -> Obj:
@@ -83,7 +99,7 @@ def default_data_sources(spec: Obj) -> Obj:
     if ref is not None:
         out["dataSourceRef"] = {"apiGroup": None, **ref}
         # dataSource has no namespace: it names an object in the namespace of the PVC.
-        if source is None and not ref.get("namespace"):
+        if source is None:
             out["dataSource"] = {k: v for k, v in out["dataSourceRef"].items() if k != "namespace"}
     return out
 

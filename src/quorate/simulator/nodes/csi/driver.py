@@ -20,6 +20,8 @@ PROVISION_AFTER = "sim.quorate.dev/provision-after"
 EXPAND_AFTER = "sim.quorate.dev/expand-after"
 """On a PVC: how long the expansion of its volume takes; a cloud disk needs a while."""
 EXPAND_DEFAULT: Duration = 30 * SECOND
+MAX_SIZE = "sim.quorate.dev/max-size"
+"""On a PVC or its StorageClass: the driver refuses to expand a volume beyond this size."""
 FAULT = "sim.quorate.dev/fault"
 RETRY_BACKOFF = Backoff(SECOND, 5 * MINUTE)
 """--retry-interval-start and --retry-interval-max of all sidecars."""

@@ -46,11 +46,11 @@ from quorate.kube.volume_snapshots import (
     KIND,
     MODE_CHANGE,
     SNAPSHOTS,
-    SOURCE_FINALIZER,
     bound_content,
     data_source,
     is_ready,
     refers_to,
+    restores,
 )
 from quorate.simulator.nodes.csi.driver import (
     DRIVERS,
@@ -62,6 +62,7 @@ from quorate.simulator.nodes.csi.driver import (
     provisioner,
     stable_uid,
 )
+from quorate.simulator.nodes.csi.stored_snapshots import StoredSnapshots
 from quorate.simulator.runtime.controller import (
     IGNORE_EXISTING,
     NOTHING,
@@ -85,11 +86,25 @@ from quorate.simulator.runtime.controller import (
 _TRUE, _FALSE = ("1", "t", "T", "TRUE", "true", "True"), ("0", "f", "F", "FALSE", "false", "False")
 
 
+CLONE_FINALIZER = "provisioner.storage.kubernetes.io/cloning-protection"
+"""On the source of a clone. It stays after the clone is done, until the source is deleted."""
+RESTORE_FINALIZER = "provisioner.storage.kubernetes.io/volumesnapshot-as-source-protection"
+"""On a VolumeSnapshot while a volume is provisioned from it."""
+SNAPSHOT_KEY = "volumesnapshot/"
+"""Precedes the name in the key of a VolumeSnapshot, as PVCs are in the same queue."""
+
+
 class Source(NamedTuple):
-    """`error`: why the volume cannot be provisioned yet; "" if it can. `external`: another component provisions it."""
+    """The state of a PVC's data source.
+
+    error        why the volume cannot be provisioned yet; "" if it can
+    external     another component provisions it
+    protection   the write that keeps the source meanwhile, unless it has its finalizer
+    """
 
     error: str = ""
     external: bool = False
+    protection: tuple[Patch, ...] = ()
 
 
 NO_SOURCE = Source()
@@ -106,14 +121,70 @@ def source_of(reader: Reader, claim: Obj, storage_class: Obj) -> Source:
         error = _claim_error(reader, claim, storage_class, name)
     else:
         return Source(external=True)
-    return Source(f"error getting handle for DataSource Type {kind} by Name {name}: {error}") if error else NO_SOURCE
+    if error:
+        return Source(f"error getting handle for DataSource Type {kind} by Name {name}: {error}")
+    resource, finalizer = (SNAPSHOTS, RESTORE_FINALIZER) if kind == KIND else (CLAIMS, CLONE_FINALIZER)
+    found = reader.get(resource, namespace_of(claim), name)
+    assert found is not None
+    content = reader.get(CONTENTS, "", bound_content(found)) if kind == KIND else None
+    if content is not None and reader.view(StoredSnapshots).of(content) is None:
+        error = f"rpc error: code = NotFound desc = snapshot {status_of(content)['snapshotHandle']} does not exist"
+    if finalizer in finalizers_of(found):
+        return Source(error)
+    return Source(error, protection=(_set_finalizers(resource, found, [*finalizers_of(found), finalizer]),))
+
+
+def _set_finalizers(resource: str, obj: Obj, finalizers: list[str]) -> Patch:
+    meta = {"finalizers": finalizers or None, "resourceVersion": obj["metadata"]["resourceVersion"]}
+    return Patch(Ref.of(resource, obj), {"metadata": meta})
+
+
+class UnneededProtection(NamedTuple):
+    """A finalizer of the provisioner on a source from which nothing is provisioned any more."""
+
+    resource: str
+    source: Obj
+    finalizer: str
+
+
+def _is_deleted_source(claim: Obj) -> bool:
+    return is_terminating(claim) and CLONE_FINALIZER in finalizers_of(claim)
+
+
+def _clones(claim: Obj) -> str | None:
+    """Return the name of the PVC that this one is a clone of."""
+    source = data_source(claim) or {}
+    return source["name"] if source.get("kind") == "PersistentVolumeClaim" else None
+
+
+def _unneeded_protection(reader: Reader, key: Key) -> UnneededProtection | None:
+    namespace, name = key
+    if name.startswith(SNAPSHOT_KEY):
+        found = reader.get(SNAPSHOTS, namespace, name.removeprefix(SNAPSHOT_KEY))
+        if found is None or RESTORE_FINALIZER not in finalizers_of(found):
+            return None
+        return UnneededProtection(SNAPSHOTS, found, RESTORE_FINALIZER)
+    found = reader.get(CLAIMS, namespace, name)
+    if found is None or not _is_deleted_source(found):
+        return None
+    if any(_clones(claim) == name and not claim["spec"].get("volumeName") for claim in reader.list(CLAIMS, namespace)):
+        return None
+    return UnneededProtection(CLAIMS, found, CLONE_FINALIZER)
+
+
+def provisioning_ended(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    """Return the source of a PVC that has got its volume, or was deleted without one."""
+    if old is None or old["spec"].get("volumeName") or (new is not None and not new["spec"].get("volumeName")):
+        return ()
+    name = SNAPSHOT_KEY + restores(old) if restores(old) else _clones(old)
+    return ((namespace_of(old), name),) if name else ()
 
 
 def _snapshot_error(reader: Reader, claim: Obj, storage_class: Obj, name: str) -> str:
     found = reader.get(SNAPSHOTS, namespace_of(claim), name)
     if found is None:
         return f'error getting snapshot {name} from api server: {SNAPSHOTS} "{name}" not found'
-    if is_terminating(found) and SOURCE_FINALIZER not in finalizers_of(found):
+    if is_terminating(found) and RESTORE_FINALIZER not in finalizers_of(found):
         return f"snapshot {name} is being deleted"
     content = reader.get(CONTENTS, "", bound_content(found))
     if (
@@ -218,14 +289,16 @@ def driver_for(claim: Obj) -> str:
     return annotations.get(STORAGE_PROVISIONER) or annotations.get(BETA_STORAGE_PROVISIONER) or ""
 
 
-def take_snapshot(reader: Reader, key: Key, memory: Any) -> ClaimSnapshot | Obj | None:
-    """Return a PVC to provision, or (key without namespace) a volume to delete; None if there is nothing to do."""
+def take_snapshot(reader: Reader, key: Key, memory: Any) -> ClaimSnapshot | UnneededProtection | Obj | None:
+    """Return a PVC to provision, a source to release, or (key without namespace) a volume to delete; else None."""
     namespace, name = key
     if not namespace:
         volume = reader.get(VOLUMES, "", name)
         if volume is None or not _to_delete(volume) or reader.indexed(VOLUME_ATTACHMENTS, ATTACHMENTS_BY_VOLUME, name):
             return None
         return volume
+    if unneeded := _unneeded_protection(reader, key):
+        return unneeded
     claim = reader.get(CLAIMS, namespace, name)
     if claim is None or not _needs_volume(claim):
         return None
@@ -252,15 +325,18 @@ def _to_delete(volume: Obj) -> bool:
     )
 
 
-def decide(snapshot: ClaimSnapshot | Obj, now: Instant) -> Plan:
+def decide(snapshot: ClaimSnapshot | UnneededProtection | Obj, now: Instant) -> Plan:
+    if isinstance(snapshot, UnneededProtection):
+        others = [name for name in finalizers_of(snapshot.source) if name != snapshot.finalizer]
+        return Plan((_set_finalizers(snapshot.resource, snapshot.source, others),))
     if not isinstance(snapshot, ClaimSnapshot):
         return Plan((delete_object(VOLUMES, snapshot),))
     claim, attempt = snapshot.claim, snapshot.attempt
     meta = claim["metadata"]
     message = f'External provisioner is provisioning volume for claim "{meta["namespace"]}/{meta["name"]}"'
-    first_actions: tuple[RecordEvent, ...] = ()
+    first_actions: tuple[RecordEvent | Patch, ...] = snapshot.source.protection
     if attempt is None:
-        first_actions = (_event(claim, "Normal", "Provisioning", message),)
+        first_actions += (_event(claim, "Normal", "Provisioning", message),)
         attempt = ProvisionAttempt(meta["uid"], 0, now)
     due = attempt.due
     if not attempt.failures:
@@ -268,7 +344,7 @@ def decide(snapshot: ClaimSnapshot | Obj, now: Instant) -> Plan:
     if now < due:
         return Plan(first_actions, requeue_at=due, memory=attempt)
     if attempt.failures:
-        first_actions = (_event(claim, "Normal", "Provisioning", message),)
+        first_actions += (_event(claim, "Normal", "Provisioning", message),)
     selected = annotation(claim, SELECTED_NODE)
     if selected and snapshot.node is None:
         return Plan((*first_actions, *_clear_selected_node(claim, selected)))
@@ -375,11 +451,14 @@ CONTROLLER = Controller(
     name=PROVISIONER,
     watches=(
         Watch(CLAIMS, existing(_needs_volume)),
+        Watch(CLAIMS, existing(_is_deleted_source)),
+        Watch(CLAIMS, provisioning_ended),
         Watch(VOLUMES, existing(_to_delete)),
         Watch(STORAGE_CLASSES, class_changed),
         Watch(VOLUME_ATTACHMENTS, detached),
     ),
     indexes=(Index(VOLUME_ATTACHMENTS, ATTACHMENTS_BY_VOLUME, by_volume),),
+    views=(StoredSnapshots,),
     take_snapshot=take_snapshot,
     decide=decide,
     account="csi-provisioner",

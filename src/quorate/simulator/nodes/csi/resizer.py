@@ -3,10 +3,12 @@
 The PVC's status shows both steps as Kubernetes 1.34 and later do: `allocatedResources`, `allocatedResourceStatuses`,
 the conditions Resizing and FileSystemResizePending, and finally `capacity`.
 
-`sim.quorate.dev/fault: ExpansionFailed` on a PVC, or for all PVCs on their StorageClass: the driver fails.
+`sim.quorate.dev/fault: ExpansionFailed` on a PVC, or for all PVCs on their StorageClass: the driver fails. With
+`ExpansionOffline` it fails while a pod uses the volume. Above `sim.quorate.dev/max-size` the expansion is infeasible.
 """
 
 from collections.abc import Iterable
+from contextlib import suppress
 from typing import Any, NamedTuple
 
 from quorate.kube import Obj
@@ -24,7 +26,7 @@ from quorate.kube.claims import (
 )
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.objects import conditions_of, field_at, has_condition, is_terminating, name_of, uid_of
-from quorate.kube.pod import node_of, phase
+from quorate.kube.pod import is_finished, node_of, phase
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import compare
 from quorate.kube.times import time_text
@@ -33,6 +35,7 @@ from quorate.simulator.nodes.csi.driver import (
     EXPAND_AFTER,
     EXPAND_DEFAULT,
     FAULT,
+    MAX_SIZE,
     RESIZER,
     RETRY_BACKOFF,
     duration,
@@ -56,17 +59,24 @@ from quorate.simulator.runtime.controller import (
 PENDING = "Waiting for user to (re-)start a pod to finish file system resize of volume on node."
 
 
+class DriverError(NamedTuple):
+    """The driver's answer to ControllerExpandVolume: a gRPC code and its description."""
+
+    code: str
+    description: str
+
+
 class Snapshot(NamedTuple):
     """A bound PVC that requests more than its capacity, since `since`. `pod` is a running pod that uses it.
 
-    `fails`: its driver cannot expand it. `delay`: until the last retry.
+    `error`: why its driver cannot expand it. `delay`: until the last retry.
     """
 
     claim: Obj
     volume: Obj
     pod: Obj | None
     since: Instant | None
-    fails: bool = False
+    error: DriverError | None = None
     delay: Duration = 0
 
 
@@ -86,8 +96,20 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
     pod = next((p for p in using if phase(p) == "Running" and node_of(p)), None)
     _, since, delay = memory if memory and memory[0] == uid_of(claim) else ("", None, 0)
     storage_class = reader.get(STORAGE_CLASSES, "", storage_class_name(claim))
-    fails = any(o is not None and annotation(o, FAULT) == "ExpansionFailed" for o in (claim, storage_class))
-    return Snapshot(claim, volume, pod, since, fails, delay)
+    is_used = any(node_of(p) and not is_finished(p) for p in using)
+    return Snapshot(claim, volume, pod, since, _driver_error(claim, storage_class, is_used=is_used), delay)
+
+
+def _driver_error(claim: Obj, storage_class: Obj | None, *, is_used: bool) -> DriverError | None:
+    for obj in filter(None, (claim, storage_class)):
+        if annotation(obj, FAULT) == "ExpansionFailed":
+            return DriverError("Internal", f"simulated by {FAULT}")
+        if annotation(obj, FAULT) == "ExpansionOffline" and is_used:
+            return DriverError("FailedPrecondition", "the volume is in use")
+        with suppress(ValueError):  # An invalid annotation counts as none.
+            if (limit := annotation(obj, MAX_SIZE)) and compare(requested_storage(claim), limit) > 0:
+                return DriverError("OutOfRange", f"a volume can have at most {limit}")
+    return None
 
 
 def decide(snapshot: Snapshot, now: Instant) -> Plan:
@@ -95,13 +117,18 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
     since = now if snapshot.since is None else snapshot.since
     known = (uid_of(claim), since, 0)
     if compare(capacity(volume), requested_storage(claim)) < 0:
+        if snapshot.delay and snapshot.error is None and _was_in_use(claim):
+            # The volume has to stay unused until the driver is done, which a pod that is replaced at once prevents.
+            return Plan(requeue_at=now + EXPAND_DEFAULT, memory=(uid_of(claim), now, 0))
         due = since + duration(claim, EXPAND_AFTER, EXPAND_DEFAULT)
         if now < due:
             return Plan(requeue_at=due, memory=known)
-        if snapshot.fails:
+        if snapshot.error:
             delay = RETRY_BACKOFF.next_delay(snapshot.delay)
             return Plan(
-                _fail(claim, volume, now), requeue_at=now + delay, memory=(known[0], now - EXPAND_DEFAULT, delay)
+                _fail(claim, volume, snapshot.error, now),
+                requeue_at=now + delay,
+                memory=(known[0], now - EXPAND_DEFAULT, delay),
             )
         return Plan(_expand_disk(claim, volume, now), memory=known)
     if volume_mode(claim) != "Block" and snapshot.pod is None:
@@ -109,6 +136,10 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
             () if has_condition(claim, "FileSystemResizePending") else (_require_fs_resize(claim, now),), memory=known
         )
     return Plan(_finish(claim, volume, snapshot.pod, now))
+
+
+def _was_in_use(claim: Obj) -> bool:
+    return any("FailedPrecondition" in (c.get("message") or "") for c in conditions_of(claim))
 
 
 def _status(claim: Obj, status: Obj) -> Patch:
@@ -140,20 +171,22 @@ def _event(claim: Obj, volume: Obj, reason: str, message: str) -> RecordEvent:
     return normal(claim, reason, message, component=resizer(volume["spec"]["csi"]["driver"]))
 
 
-def _fail(claim: Obj, volume: Obj, now: Instant) -> tuple[Action, ...]:
-    """The driver returns an error. Only the first one changes the PVC's status."""
+def _fail(claim: Obj, volume: Obj, answer: DriverError, now: Instant) -> tuple[Action, ...]:
+    """The driver returns an error. A repeated one does not change the PVC's status."""
     name, driver = name_of(volume), volume["spec"]["csi"]["driver"]
-    error = "rpc error: code = Internal desc = simulated by sim.quorate.dev/fault"
+    error = f"rpc error: code = {answer.code} desc = {answer.description}"
     message = f'resize volume "{name}" by resizer "{driver}" failed: {error}'
     events = (
         _event(claim, volume, "Resizing", f"External resizer is resizing volume {name}"),
         warning(claim, "VolumeResizeFailed", message, component=resizer(driver)),
     )
-    if any(c["type"] == "ControllerResizeError" for c in conditions_of(claim)):
-        return events
     failed = _condition("ControllerResizeError", now, f"failed to expand pvc with {error}")
+    is_same_request = field_at(claim, "status", "allocatedResources").get("storage") == requested_storage(claim)
+    if is_same_request and any(c.get("message") == failed["message"] for c in conditions_of(claim)):
+        return events
+    state = "ControllerResizeInfeasible" if answer.code == "OutOfRange" else "ControllerResizeInProgress"
     conditions = [*(_conditions(claim, _condition("Resizing", now)) or ()), failed]
-    return (_progress(claim, "ControllerResizeInProgress", conditions), *events)
+    return (_progress(claim, state, conditions), *events)
 
 
 def _expand_disk(claim: Obj, volume: Obj, now: Instant) -> tuple[Action, ...]:
@@ -176,9 +209,8 @@ def _expand_disk(claim: Obj, volume: Obj, now: Instant) -> tuple[Action, ...]:
 
 
 def _require_fs_resize(claim: Obj, now: Instant) -> Patch:
-    return _progress(
-        claim, "NodeResizePending", _conditions(claim, _condition("FileSystemResizePending", now, PENDING))
-    )
+    resizing = _conditions(claim, _condition("Resizing", now)) or []
+    return _progress(claim, "NodeResizePending", [*resizing, _condition("FileSystemResizePending", now, PENDING)])
 
 
 def _finish(claim: Obj, volume: Obj, pod: Obj | None, now: Instant) -> tuple[Action, ...]:
@@ -201,7 +233,9 @@ def _finish(claim: Obj, volume: Obj, pod: Obj | None, now: Instant) -> tuple[Act
 
 
 def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    """Return the PVCs to expand of a pod that has started to run."""
+    """Return the PVCs to expand of a pod that has started to run, or is gone."""
+    if new is None and old is not None:
+        return keys_of(filter(needs_resize, claims_of(reader, old)))
     if new is None or phase(new) != "Running" or (old is not None and phase(old) == "Running"):
         return ()
     return keys_of(filter(needs_resize, claims_of(reader, new)))

@@ -48,10 +48,12 @@ from quorate.kube.volume_snapshots import (
     is_default,
     is_ready,
     refers_to,
+    restores,
     source_claim,
     source_content,
 )
 from quorate.simulator.nodes.csi.driver import DRIVER, DRIVERS, FAULT, RETRY_BACKOFF, duration, stable_uid
+from quorate.simulator.nodes.csi.stored_snapshots import StoredSnapshot, StoredSnapshots
 from quorate.simulator.runtime.controller import (
     IGNORE_EXISTING,
     IGNORE_NOT_FOUND,
@@ -193,8 +195,20 @@ def snapshot_gone(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     return (("", name),) if name and (new is None or is_terminating(new)) else ()
 
 
-WATCHES = (Watch(SNAPSHOTS, own_key), Watch(SNAPSHOTS, snapshot_gone), Watch(CONTENTS, content_changed))
-"""Changes of PVCs, volumes and classes enqueue nothing: the next retry reads them."""
+def restore_given_up(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    """Return the snapshot that a deleted PVC named as its source."""
+    if new is not None or old is None or not restores(old):
+        return ()
+    return ((old["metadata"]["namespace"], restores(old)),)
+
+
+WATCHES = (
+    Watch(SNAPSHOTS, own_key),
+    Watch(SNAPSHOTS, snapshot_gone),
+    Watch(CONTENTS, content_changed),
+    Watch(CLAIMS, restore_given_up),
+)
+"""Other changes of PVCs, volumes and classes enqueue nothing: the next retry reads them."""
 
 
 # The source PVC and volume of a snapshot, or the error if they are missing.
@@ -500,7 +514,7 @@ def _delete(sync: SyncContext, actions: list[Action]) -> None:
 # On a VolumeSnapshot, its content, or for all on their VolumeSnapshotClass: `sim.quorate.dev/snapshot-after` (time to take it),
 # `sim.quorate.dev/upload-after` (time from then until it is ready to use), both 0s; `sim.quorate.dev/fault:
 # SnapshotCreationFailed` or `SnapshotDeleteError` (while it is set). On a pre-provisioned content:
-# `sim.quorate.dev/restore-size`.
+# `sim.quorate.dev/restore-size`, which also declares that the storage has a snapshot with its handle.
 
 SNAPSHOT_AFTER, UPLOAD_AFTER, RESTORE_SIZE = (
     f"sim.quorate.dev/{name}" for name in ("snapshot-after", "upload-after", "restore-size")
@@ -525,6 +539,7 @@ class SidecarContext(NamedTuple):
     has_class: bool
     size: int | None
     operation: Operation
+    stored: StoredSnapshot | None
 
     def fault(self, which: str) -> bool:
         return any(annotation(obj, FAULT) == which for obj in self.annotated_objects)
@@ -546,7 +561,8 @@ def take_sidecar_snapshot(reader: Reader, key: Key, memory: Any) -> SidecarConte
     volumes = reader.indexed(VOLUMES, HANDLE, f"{spec['driver']}/{handle}") if handle else ()
     size = value(capacity(volumes[0])) if volumes else None
     operation = memory if isinstance(memory, Operation) and memory.uid == uid else Operation(uid)
-    return SidecarContext(content, annotated_objects, snapshot_class is not None or not name, size, operation)
+    stored = reader.view(StoredSnapshots).of(content)
+    return SidecarContext(content, annotated_objects, snapshot_class is not None or not name, size, operation, stored)
 
 
 def decide_sidecar(sync: SidecarContext, now: Instant) -> Plan:
@@ -585,7 +601,7 @@ def _component(content: Obj) -> str:
 def _failed(sync: SidecarContext, error: str, now: Instant) -> Plan:
     """Report the error (with another reason if the content already has a status) and retry."""
     content = sync.content
-    if content.get("status"):
+    if content.get("status") or content["spec"]["source"].get("snapshotHandle"):
         reason, message = "SnapshotContentCheckandUpdateFailed", f"Failed to check and update snapshot content: {error}"
     else:
         reason, message = "SnapshotCreationFailed", f"Failed to create snapshot: {error}"
@@ -631,13 +647,18 @@ def _create_in_driver(sync: SidecarContext, now: Instant) -> Plan:
 
 
 def _import(sync: SidecarContext, now: Instant) -> Plan:
-    """Report a pre-provisioned snapshot, which the driver already has."""
-    text = annotation(sync.content, RESTORE_SIZE)
+    """Report a pre-provisioned snapshot as the driver lists it."""
+    handle = sync.content["spec"]["source"]["snapshotHandle"]
+    if sync.stored is not None:
+        return Plan(tuple(_status_update(sync, handle, True, sync.stored.taken, sync.stored.size)))
+    declared = annotation(sync.content, RESTORE_SIZE)
+    if declared is None:
+        cause = quoted(f"can not find snapshot for snapshotID {handle}")
+        return _failed(sync, f"failed to list snapshot for content {name_of(sync.content)}: {cause}", now)
     try:
-        size = value(text) if text is not None else None
+        size = value(declared)
     except ValueError:
         size = None
-    handle = sync.content["spec"]["source"]["snapshotHandle"]
     return Plan(tuple(_status_update(sync, handle, True, now, size)))
 
 
@@ -675,6 +696,7 @@ SIDECAR = Controller(
     name="csi-snapshotter",
     watches=(Watch(CONTENTS, existing()),),
     indexes=(Index(VOLUMES, HANDLE, by_handle),),
+    views=(StoredSnapshots,),
     take_snapshot=take_sidecar_snapshot,
     decide=decide_sidecar,
     field_manager="csi-snapshotter",
