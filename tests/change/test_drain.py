@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass, replace
-from functools import cache
+from functools import cache, partial
 from typing import Any
 
 import pytest
@@ -11,7 +11,7 @@ from tests.change.group import OLD, Group, fails, reports
 
 from quorate.change import drain
 from quorate.change.drain import Drain, DrainOptions, Record
-from quorate.change.live_drain import Plan, make_plan
+from quorate.change.drain_plan import Plan, make_plan
 from quorate.engine.steps import Done, Stop
 from quorate.kube.budgets import BUDGETS, is_healthy
 from quorate.kube.clock import MINUTE, SECOND
@@ -20,14 +20,21 @@ from quorate.kube.pod import node_of
 from quorate.kube.times import time_text
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Evict
+from quorate.model.status.answers import Answer
 from quorate.rehearse.api import WHAT_IF_RESOURCES, placement_after_drain
 from quorate.simulator.nodes.simulated.annotations import DOWN, PREFIX
 from quorate.simulator.world import create_world
 from quorate.simulator.world_config import WorldConfig
+from quorate.software.queries import MemberState
 from quorate.sources.cluster.connection import RequestError
 
 HOST = "kubernetes.io/hostname"
 BOTH = ("node-0", "node-1")
+
+
+@pytest.fixture(autouse=True)
+def short_timeout(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(drain, "TIMEOUT", MINUTE)
 
 
 def template(app: str, image: str = "web:1", **spec: Any) -> Obj:
@@ -39,6 +46,11 @@ def workload(kind: str, name: str, replicas: int = 1, image: str = "web:1", **po
     spec = {"selector": {"matchLabels": {"app": name}}, "template": template(name, image, **pod)}
     spec |= {} if kind == "DaemonSet" else {"replicas": replicas}
     return {"apiVersion": "apps/v1", "kind": kind, "metadata": {"name": name, "namespace": NAMESPACE}, "spec": spec}
+
+
+def with_empty_dir(image: str, path: str) -> Obj:
+    container = {"name": "main", "image": image, "volumeMounts": [{"name": "tmp", "mountPath": path}]}
+    return {"containers": [container], "volumes": [{"name": "tmp", "emptyDir": {}}]}
 
 
 def budget(app: str, **spec: Any) -> Obj:
@@ -88,7 +100,7 @@ class Scene(Group):
     def prepare(self, *nodes: str, **options: Any) -> Drain:
         """Make the plan of a new drain, or of the one that these nodes have."""
         world, records = self.world, (drain.record_of(self.world.get("nodes", "", node)) for node in nodes)
-        record = next(filter(None, records), None) or Record(nodes, time_text(world.now), DrainOptions(timeout=MINUTE))
+        record = next(filter(None, records), None) or Record(nodes, time_text(world.now), DrainOptions())
         run = Drain(self.writer, self.members, replace(record, options=replace(record.options, **options)))
         self.plan = make_plan(
             Evidence.of_lists({r: world.reader.list(r) for r in WHAT_IF_RESOURCES}, world.now),
@@ -204,10 +216,10 @@ RECORD = {"name": "quorate-change-x", "namespace": NAMESPACE, "labels": {"quorat
 @pytest.mark.parametrize(
     ("objects", "reason", "option"),
     [
-        ([BARE], "no controller would replace it", ""),
+        ([BARE], "no controller replaces it", "force"),
         ([workload("Deployment", "x"), budget("x", minAvailable=1)], "never allows an eviction", ""),
         (
-            [workload("Deployment", "x", volumes=[{"name": "tmp", "emptyDir": {}}])],
+            [workload("Deployment", "x", **with_empty_dir("postgres:17", "/var/lib/postgresql/data"))],
             "emptyDir tmp",
             "delete_emptydir_data",
         ),
@@ -258,7 +270,7 @@ def test_for_a_reboot_one_member_waits_for_its_node() -> None:
     assert all("anti-affinity" in reason for reason in scene.drain(*BOTH).values())
     assert scene.steps_done == []
     assert scene.drain(*BOTH, allow_pending=True) == {
-        "db-0": "db-1 has no node, and only one member of a group may be down"
+        "db-0": "db-1 stays down, and only one member of a group may be down"
     }
     drain.abort(scene.writer, BOTH, scene.events.append)
     scene.world.run_for(MINUTE)
@@ -413,35 +425,189 @@ def test_the_later_of_two_drains_waits() -> None:
     assert scene.drain("node-1") == scene.drain("node-0") == {}
 
 
-def test_an_operator_moves_its_primary_and_recreates_its_pods() -> None:
+def test_a_member_that_hangs_after_the_plan_keeps_the_node_from_being_cordoned() -> None:
     scene = Scene()
-    client, owner = (
-        scene.world.client(),
-        {"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": "pg", "uid": "1"},
-    )
+    run = scene.prepare("node-0", timeout=10 * SECOND)
+    assert scene.plan.left == []
+    scene.false["db-2"] = fails("timeout")
+    assert "db-2" in run.run(scene.events.append).reason
+    assert {event.state for event in scene.events} == {"waiting"}
+    assert scene.nodes(drain.is_cordoned) == []
 
-    def pod(name: str, role: str = "replica") -> Obj:
-        labels = {"cnpg.io/cluster": "pg", "cnpg.io/podRole": "instance", "role": role}
-        meta = {
-            "name": name,
-            "namespace": NAMESPACE,
-            "labels": labels,
-            "ownerReferences": [{**owner, "controller": True}],
-        }
-        return {"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": template("pg")["spec"]}
 
-    def switch_over() -> None:
-        for name, role in (("pg-1", "replica"), ("pg-2", "primary")):
-            client.patch("pods", NAMESPACE, name, {"metadata": {"labels": {"role": role}}})
-
-    primary = budget("pg", minAvailable=1, selector={"matchLabels": {"role": "primary"}})
-    scene.add(pod("pg-1", "primary"), pod("pg-2"), pod("pg-3"), primary)
-    for name in ("pg-1", "pg-2", "pg-3"):
-        scene.after[f"evict {name}"] = lambda name=name: scene.world.loop.call_later(
-            40 * SECOND, client.create, "pods", pod(name)
-        )
-    scene.after["until CloudNativePG has moved the primary away from pg-1"] = switch_over
-    members = scene.watch("pg")
+def test_it_cordons_when_a_replica_has_caught_up() -> None:
+    scene = Scene(false={"db-2": reports(lag=4096)})
+    scene.after["until the group can do without db-0"] = scene.false.clear
     assert scene.drain("node-0") == {}
-    assert [step for step in scene.steps_done if "pg" in step] == ["evict pg-2", "evict pg-3", "evict pg-1"]
-    assert (min(members), members[-1], scene.after) == (2, 3, {})
+    assert [event.state for event in scene.events[:2]] == ["waiting", "done"]
+
+
+@pytest.mark.parametrize("outcome", ["timeout", "cut", "unreachable", "down"])
+def test_a_leader_that_stops_answering_stays(outcome: str) -> None:
+    scene = Scene(leaders=["db-0"])
+    scene.after["cordon"] = lambda: scene.false.update({"db-0": fails(outcome)})
+    assert "db-0" in scene.drain("node-0", timeout=6 * SECOND)
+    assert scene.steps_done == []
+
+
+def test_no_option_of_kubectl_skips_the_gate() -> None:
+    scene = Scene()
+    before = scene.pods
+    scene.after["cordon"] = lambda: scene.false.update({"db-2": fails("timeout")})
+    options = {"force": True, "disable_eviction": True, "grace_period": 0, "skip_wait_for_delete_timeout": 1}
+    assert "db-2" in scene.drain("node-0", pod_selector="app=db", timeout=6 * SECOND, **options)["db-0"]
+    assert scene.pods == before
+
+
+def test_a_pod_selector_and_deletion_in_spite_of_a_pdb() -> None:
+    scene = Scene()
+    scene.add(workload("Deployment", "x", 2), budget("x", minAvailable=2))
+    ready = scene.watch("x")
+    assert scene.drain("node-0", pod_selector="app notin (db)", disable_eviction=True) == {}
+    assert [name for name, pod in scene.pods.items() if node_of(pod) == "node-0"] == ["db-0"]
+    assert min(ready) == 1
+
+
+@pytest.mark.parametrize("deletes", [False, True])
+@pytest.mark.parametrize(("given", "used"), [(-1, 30), (0, 1), (900, 900)])
+def test_the_grace_period(given: int, used: int, deletes: bool) -> None:
+    scene = Scene()
+    seen: list[Obj] = []
+    scene.after["delete db-0" if deletes else "evict db-0"] = lambda: seen.append(scene.pods["db-0"])
+    assert scene.drain("node-0", grace_period=given, disable_eviction=deletes) == {}
+    assert seen[0]["metadata"]["deletionGracePeriodSeconds"] == used
+
+
+def test_the_timeout_is_for_the_whole_drain_and_zero_is_none() -> None:
+    scene = Scene()
+    scene.add(workload("Deployment", "x"), budget("x", minAvailable=1))
+    began = scene.world.now
+    assert scene.drain(*BOTH, ignore_simulation=True, timeout=50 * SECOND)
+    assert "evict db-1" in scene.steps_done
+    assert 50 * SECOND <= scene.world.now - began <= 53 * SECOND
+    scene.world.loop.call_later(3 * MINUTE, scene.world.client().delete, BUDGETS, NAMESPACE, "x")
+    assert scene.drain(*BOTH, timeout=0) == {}
+
+
+def test_a_pod_that_does_not_go_can_be_skipped_but_still_counts_as_down() -> None:
+    scene = Scene(leaders=["db-2"])
+    scene.world.client().patch("pods", NAMESPACE, "db-0", {"metadata": {"finalizers": ["example.com/hold"]}})
+    assert scene.drain("node-0", timeout=10 * SECOND)
+    assert "example.com/hold" in scene.result.reason
+    assert scene.drain("node-0", skip_wait_for_delete_timeout=5, timeout=MINUTE) == {}
+    assert "only one member" in scene.drain("node-1", skip_wait_for_delete_timeout=5)["db-1"]
+
+
+def bare_pod(name: str, image: str, **metadata: Any) -> Obj:
+    return {**BARE, "metadata": {"name": name, "namespace": NAMESPACE, **metadata}, "spec": template("", image)["spec"]}
+
+
+def test_force_takes_no_member_from_a_group() -> None:
+    scene = Scene()
+    scene.add(bare_pod("a", OLD), bare_pod("b", OLD), BARE)
+    scene.prepare("node-0", force=True)
+    assert [left.ref.name for left in scene.plan.left] == ["a", "b"]
+    assert "other pods in shop: evict x (cannot be undone: no controller replaces it)" in scene.plan.steps
+
+
+def test_pods_of_an_operator_without_ordinals_are_a_group() -> None:
+    scene = Scene()
+    owners = [{"apiVersion": "example.com/v1", "kind": "Store", "name": "kv", "uid": "1", "controller": True}]
+    scene.add(*(bare_pod(f"kv-{suffix}", OLD, ownerReferences=owners) for suffix in "abc"))
+    assert "has all its pods again" in scene.drain("node-0", exec=False, timeout=20 * SECOND)["kv-b"]
+    assert [step for step in scene.steps_done if "kv" in step] == ["evict kv-a"]
+
+
+def instance(name: str, role: str = "replica") -> Obj:
+    """Return a pod of CloudNativePG."""
+    owner = {"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": "pg", "uid": "1", "controller": True}
+    labels = {"cnpg.io/cluster": "pg", "cnpg.io/podRole": "instance", "role": role}
+    pod = bare_pod(name, "ghcr.io/cloudnative-pg/postgresql:17.6", labels=labels, ownerReferences=[owner])
+    pod["spec"]["containers"][0]["command"] = ["/controller/manager", "instance", "run"]
+    return pod
+
+
+class Operated(Scene):
+    """With the instances pg-1, the primary, to pg-3. The test plays their operator, and gives their answers."""
+
+    def start(self, *nodes: str) -> "Operated":
+        client = self.world.client()
+        for name, node in zip(("pg-1", "pg-2", "pg-3"), nodes, strict=True):
+            for other in (*BOTH, "node-2"):
+                self.cordon(other, other != node)
+            client.create("pods", instance(name))
+            self.world.run_for(SECOND)
+            self.after[f"evict {name}"] = partial(
+                self.world.loop.call_later, 20 * SECOND, client.create, "pods", instance(name)
+            )
+        self.cordon("node-0", False)
+        self.label("pg-1", "primary")
+        self.promote("pg-1")
+        self.add(budget("pg", minAvailable=1, selector={"matchLabels": {"role": "primary"}}))
+        return self
+
+    def label(self, name: str, role: str) -> None:
+        self.world.client().patch("pods", NAMESPACE, name, {"metadata": {"labels": {"role": role}}})
+
+    def promote(self, primary: str) -> None:
+        replica = MemberState(role="replica", joined=True, follows=(primary,))
+        self.false |= dict.fromkeys(("pg-1", "pg-2", "pg-3"), lambda _: Answer("answered", state=replica))
+        leader = MemberState(role="primary", joined=True, leads=True, writable=True)
+        self.false[primary] = lambda _: Answer("answered", state=leader)
+
+    def switch_over(self, primary: str) -> None:
+        self.promote(primary)
+        self.label("pg-1", "replica")
+        self.label(primary, "primary")
+
+
+INSTANCES = "cnpg.io/cluster"
+
+
+@pytest.mark.parametrize(
+    ("nodes", "order"), [(("node-0",) * 3, ["pg-2", "pg-3", "pg-1"]), ((*BOTH, "node-2"), ["pg-1", "pg-2"])]
+)
+def test_an_operator_moves_its_primary_and_recreates_its_pods(nodes: tuple[str, ...], order: list[str]) -> None:
+    scene = Operated().start(*nodes)
+    scene.after["until CloudNativePG has moved the primary away from pg-1"] = lambda: scene.switch_over("pg-3")
+    members = scene.watch("pg")
+    assert scene.drain(*BOTH, pod_selector=INSTANCES) == {}
+    assert scene.steps_done == [f"evict {name}" for name in order]
+    assert (min(members), members[-1]) == (2, 3)
+
+
+@pytest.mark.parametrize("selector", [INSTANCES, "app=db"])
+def test_no_cordon_starts_a_switchover_to_a_replica_that_is_not_in_sync(selector: str) -> None:
+    scene = Operated().start(*BOTH, "node-2")
+    scene.false["pg-2"] = lambda _: Answer("answered", state=MemberState(role="replica", joined=False))
+    scene.drain(*BOTH, pod_selector=selector, timeout=4 * SECOND)
+    assert "pg-2" in scene.result.reason
+    assert scene.nodes(drain.is_cordoned) == []
+
+
+@pytest.mark.parametrize("options", [{}, {"exec": False}, {"no_switchover": True}])
+@pytest.mark.parametrize("stage", ["begun", "late", "promoted"])
+def test_the_primary_stays_until_the_switchover_of_its_operator_is_over(stage: str, options: Obj) -> None:
+    def begin() -> None:
+        scene.label("pg-1", "unhealthy")
+        if stage == "promoted":
+            scene.promote("pg-2")
+        if stage != "begun":
+            scene.false["pg-1"] = fails("timeout")
+
+    scene = Operated().start(*BOTH, "node-2")
+    scene.after["cordon"] = begin
+    assert "role label" in scene.drain("node-0", pod_selector=INSTANCES, timeout=4 * SECOND, **options)["pg-1"]
+    assert scene.steps_done == []
+    scene.switch_over("pg-2")
+    assert scene.drain("node-0", timeout=MINUTE) == {}
+
+
+def test_a_role_label_counts_only_if_the_members_confirm_it() -> None:
+    def relabel() -> None:
+        scene.switch_over("pg-2")
+        scene.promote("pg-1")
+
+    scene = Operated().start(*BOTH, "node-2")
+    scene.after["cordon"] = relabel
+    assert "do not confirm" in scene.drain("node-0", pod_selector=INSTANCES, timeout=4 * SECOND)["pg-1"]

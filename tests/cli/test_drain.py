@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 from tests.change.cluster import NAMESPACE
-from tests.change.test_drain import HOST, workload
+from tests.change.test_drain import HOST, budget, workload
 
 from quorate.cli.main import main
 from quorate.testing import Cluster
@@ -26,21 +26,26 @@ def test_a_drain_that_leaves_a_pod_is_resumed_or_aborted(capsys: pytest.CaptureF
         return code, last["report"]["state"]
 
     last: dict[str, Any] = {}
+    briefly = ("--ignore-simulation", "--timeout=1us", "--dry-run=none", "--yes")
     with Cluster(nodes=3, speed=60) as cluster:
         cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
         cluster.apply(workload("StatefulSet", "db", nodeSelector={HOST: "node-0"}))
+        cluster.apply(budget("db", minAvailable=1))
         cluster.wait_for("statefulset/db", "rollout", within="5m", namespace=NAMESPACE)
         assert run("node-0", "--dry-run") == (1, "blocked")
+        assert run("node-0", "--yes") == (1, "refused")
         assert run("status") == (0, "unneeded")
-        assert run("node-0", "node/node-1", "--yes") == (1, "stopped")
+        assert run("node-0", "--ignore-simulation", "--dry-run=server") == (0, "planned")
+        assert any("would wait to evict db-0" in note for note in last["report"]["notes"])
+        assert run("node-0", "node/node-1", *briefly) == (1, "stopped")
         assert [(pod["name"], pod["node"]) for pod in last["report"]["left"]] == [("db-0", "node-0")]
         assert last["report"]["commands"]["resume"].startswith("quorate drain resume node-0 node-1")
         assert run("node-1", "--yes") == (1, "refused")
         assert run("status") == (0, "in progress")
         assert run("abort", "node-1", "--yes") == (0, "done")
         assert last["report"]["steps"] == ["uncordon node-0", "uncordon node-1"]
-        assert run("-l", f"{HOST}=node-0", "--yes") == (1, "stopped")
-        assert run("resume", "--allow-pending", "--yes") == (0, "done")
+        assert run("-l", f"{HOST}=node-0", *briefly) == (1, "stopped")
+        assert run("resume", "--disable-eviction", "--allow-pending", "--yes") == (0, "done")
         assert any("is down until you uncordon node-0" in note for note in last["report"]["notes"])
         assert run("abort", "node-0", "--yes") == (0, "unneeded")
 
@@ -53,9 +58,23 @@ def test_a_dump_shows_that_a_group_is_not_healthy(capsys: pytest.CaptureFixture[
 
 @pytest.mark.parametrize(
     ("words", "message"),
-    [((), "name the nodes"), (("node-9",), "found: node/node-"), (("node-1", "-n", "prod"), "leave out -n")],
+    [
+        ((), "name the nodes"),
+        (("node-9",), "found: node/node-"),
+        (("node-1", "-n", "prod"), "leave out -n"),
+        (("node-1", "--pod-selector=a in b"), "--pod-selector"),
+    ],
 )
 def test_wrong_arguments(capsys: pytest.CaptureFixture[str], words: tuple[str, ...], message: str) -> None:
     code, document = report(capsys, *words, "--dump", DUMP)
     assert code == 2
     assert message in str(document)
+
+
+def test_it_takes_the_options_of_kubectl(capsys: pytest.CaptureFixture[str]) -> None:
+    words = (
+        "--ignore-daemonsets=true --force=false --grace-period -1 node-1 --delete-emptydir-data --timeout=0s "
+        "--pod-selector=app=none --disable-eviction --skip-wait-for-delete-timeout=0 --chunk-size=0 --dry-run=client node-2"
+    )
+    code, document = report(capsys, *words.split(), "--dump", DUMP)
+    assert (code, document["steps"]) == (0, ["cordon node-1 and node-2"])

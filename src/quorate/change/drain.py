@@ -1,4 +1,4 @@
-"""Drain nodes: cordon them all, then evict their pods, one member of each group at a time.
+"""Drain nodes: check their groups, cordon them all, then evict their pods, one member of each group at a time.
 
 The record of a drain is an annotation of each node, written together with the cordon. What is left to do is read from the pods.
 """
@@ -7,9 +7,19 @@ from collections import deque
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache, partial
+from typing import NamedTuple
 
 import msgspec
 
+from quorate.change.drain_groups import (
+    can_move_primary,
+    groups_in,
+    labelled_primaries,
+    leaders_of,
+    pods_of,
+    switching_operator,
+    unfinished_switchover,
+)
 from quorate.engine.first_answers import MemberOptions
 from quorate.engine.gate import Gate
 from quorate.engine.group_view import READ, GroupReader, GroupView
@@ -17,9 +27,9 @@ from quorate.engine.record import DamagedRecordError, kind_of
 from quorate.engine.runner import NOT_FOUND, TEMPORARY, Event, Show, run
 from quorate.engine.steps import Do, Done, Stop, SwitchOver, Wait, until_all
 from quorate.engine.view import CONFIG_MAPS, SetView, record_ref, revision_of
-from quorate.kube import Obj
+from quorate.kube import Obj, selectors
 from quorate.kube.budgets import BUDGETS, budgets_selecting, is_healthy
-from quorate.kube.clock import MINUTE, Duration
+from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.objects import (
     annotations_of,
     controller_of,
@@ -42,19 +52,24 @@ from quorate.kube.stateful_sets import (
     partition_of,
     pod_name,
 )
+from quorate.kube.times import human_duration
 from quorate.model.application import Application
 from quorate.model.command import kubectl, quorate
-from quorate.model.discovery import namespace_in
+from quorate.model.events import deleted_at
 from quorate.model.evidence import Evidence
-from quorate.model.fix import Evict, ObjectRef
+from quorate.model.fix import Delete, Evict, ObjectRef
+from quorate.model.pod_state import state_of
+from quorate.model.redaction import sanitize
+from quorate.model.storage.directories import Mount, mounts_of
 from quorate.model.wording import join_words
-from quorate.software.operator_entry import operator_of_pods
 from quorate.sources.cluster.writer import ClusterWriter
 from quorate.sources.members import Members
 
 KIND, RECORD = "drain", "quorate.dev/drain"
 MIRROR = "kubernetes.io/config.mirror"
 TIMEOUT: Duration = 10 * MINUTE
+"""How long a drain without --timeout waits while nothing moves."""
+NO_TIMEOUT: Duration = 2**62
 NEWCOMER = "it came to the node after the plan was made. If it tolerates the cordon, it returns after each eviction"
 LOST = "its node is not ready, and cannot confirm that it has stopped"
 
@@ -64,10 +79,34 @@ Step = Do | SwitchOver | Wait | Stop | None
 
 @dataclass(frozen=True)
 class DrainOptions(MemberOptions):
+    """The options of `quorate drain`. `timeout` is in microseconds; the other times are in seconds, as in kubectl."""
+
     delete_emptydir_data: bool = False
     allow_pending: bool = False
     ignore_simulation: bool = False
     timeout: Duration | None = None
+    force: bool = False
+    ignore_daemonsets: bool = True
+    pod_selector: str | None = None
+    grace_period: int | None = None
+    disable_eviction: bool = False
+    skip_wait_for_delete_timeout: int | None = None
+    server_dry_run: bool = False
+
+    @property
+    def grace_seconds(self) -> int | None:
+        """The grace period of each eviction; None for the pod's own."""
+        return None if self.grace_period is None or self.grace_period < 0 else self.grace_period
+
+    @property
+    def skip_wait_after(self) -> Duration | None:
+        """How long after its deletionTimestamp a pod counts as gone; None: never."""
+        seconds = self.skip_wait_for_delete_timeout or 0
+        return seconds * SECOND if seconds > 0 else None
+
+    @property
+    def verb(self) -> str:
+        return "delete" if self.disable_eviction else "evict"
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,6 +134,14 @@ class Record:
     options: DrainOptions
     groups: tuple[Group, ...] = ()
     cordons: bool = False
+
+
+class Left(NamedTuple):
+    """A pod that is still on a drained node, or a group that is not back. `node` is "" for a group."""
+
+    ref: ObjectRef
+    node: str
+    reason: str
 
 
 def stored_record(node: Obj) -> Record | None:
@@ -160,14 +207,9 @@ def abort(writer: ClusterWriter, names: Collection[str], show: Show) -> Done | S
     return run(decide, writer, "", "", show, read=lambda *_: read_nodes(writer, names))
 
 
-def must_leave(pod: Obj) -> bool:
-    """False for the pods that belong to their node, and for those that no longer run."""
-    is_bound = MIRROR in annotations_of(pod) or (controller_of(pod) or {}).get("kind") in ("DaemonSet", "Node")
-    return not (is_bound or is_finished(pod))
-
-
-def pods_of(application: Application) -> list[Obj]:
-    return [pod for workload in application.workloads for pod in workload.pods if not is_finished(pod)]
+def controller_kind(pod: Obj) -> str | None:
+    """Return the kind of a pod's controller; None if it has none."""
+    return (controller_of(pod) or {}).get("kind")
 
 
 def get_view(application: Application, evidence: Evidence) -> SetView:
@@ -207,19 +249,9 @@ def _is_rolling(application: Application) -> bool:
     return False
 
 
-def switching_operator(application: Application) -> str:
-    """Return the name of its operator, if that moves the primary away from a cordoned node by itself."""
-    operator = operator_of_pods(application.workloads[0].pod_labels)
-    return operator.name if operator and operator.behaviour.switchover and not application.is_single else ""
-
-
-def leaders_of(application: Application, answers: GroupView) -> set[str]:
-    """Return the names of the pods that lead, according to the members, else to the cluster."""
-    if answers.status:
-        return {member.name for member in answers.status.leaders}
-    return {
-        name_of(pod) for member, pod in application.pods.items() if member in (*application.leaders, application.leader)
-    }
+def is_blocker(step: Step) -> bool:
+    """Whether a step shows that a group cannot do without its pod now. A wait without a detail is part of any drain."""
+    return isinstance(step, Stop) or (isinstance(step, Wait) and bool(step.detail))
 
 
 def reason_of(step: Step) -> str:
@@ -229,6 +261,20 @@ def reason_of(step: Step) -> str:
 
 def _is_unschedulable(pod: Obj) -> bool:
     return (condition(pod, "PodScheduled") or {}).get("reason") == "Unschedulable"
+
+
+def _storage_of(pod: Obj) -> list[list[Mount]]:
+    return [mounts_of({"spec": {"template": pod}}, container) for container in spec_of(pod)["containers"]]
+
+
+def _error_of(pod: Obj, now: Instant) -> str:
+    """Return what keeps a pod from starting or from going, as Kubernetes reports it; "" if it reports nothing."""
+    if is_terminating(pod):
+        if finalizers := metadata_of(pod).get("finalizers"):
+            return f"it has the finalizer {join_words(finalizers)}"
+        return "its grace period is over" if (deleted_at(pod) or now) < now else ""
+    state = state_of(pod, now)
+    return sanitize(": ".join(filter(None, (state.reason, state.message))))
 
 
 def _diagnose(ref: ObjectRef) -> str:
@@ -243,6 +289,8 @@ class Drain:
     evictions   the pods to evict, each with the first workload of its group; None if it has none
     stays       the pods not to evict, with the reason
     pending     the pods to evict that cannot start on another node
+    losses      the pods whose eviction cannot be undone, with the reason
+    planned     the pods to evict, as the plan saw them
     """
 
     writer: ClusterWriter
@@ -251,6 +299,8 @@ class Drain:
     evictions: dict[str, ObjectRef | None] = field(default_factory=dict)
     stays: dict[str, str] = field(default_factory=dict)
     pending: set[str] = field(default_factory=set)
+    losses: dict[str, str] = field(default_factory=dict)
+    planned: list[Obj] = field(default_factory=list)
     _nodes: dict[str, Obj] = field(default_factory=dict)
     _pods: list[Obj] = field(default_factory=list)
     """Those that must leave the nodes, as of the beginning of this round."""
@@ -259,6 +309,8 @@ class Drain:
     _round: deque[tuple[ObjectRef, Callable[[], Step]]] = field(default_factory=deque)
     _steps: dict[ObjectRef, Step] = field(default_factory=dict)
     """The last step of each group, and of each other pod."""
+    has_written: bool = False
+    _began: Instant = 0
     _has_waited: bool = True
     _is_empty: bool = False
     _acting: ObjectRef | None = None
@@ -266,16 +318,35 @@ class Drain:
 
     @property
     def timeout(self) -> Duration:
-        return self.record.options.timeout or TIMEOUT
+        """The timeout of each wait. --timeout replaces it with one for the whole drain."""
+        return TIMEOUT if self.record.options.timeout is None else NO_TIMEOUT
+
+    def must_leave(self, pod: Obj) -> bool:
+        """Whether a pod is on a drained node, still runs, is selected, and does not belong to its node."""
+        options = self.record.options
+        if node_of(pod) not in self.record.nodes or is_finished(pod) or self._is_skipped(pod):
+            return False
+        if MIRROR in annotations_of(pod) or controller_kind(pod) == "Node":
+            return False
+        if controller_kind(pod) == "DaemonSet" and options.ignore_daemonsets:
+            return False
+        return selectors.parse(options.pod_selector or "").matches(labels_of(pod))
+
+    def _is_skipped(self, pod: Obj) -> bool:
+        limit = self.record.options.skip_wait_after
+        deleted = deleted_at(pod)
+        return limit is not None and deleted is not None and self.writer.server_time - deleted > limit
 
     def run(self, show: Show) -> Done | Stop:
         """Drain the nodes as far as possible. After a Stop, `left` says what is missing."""
 
         def on_event(event: Event) -> None:
+            self.has_written |= event.state != "waiting"
             if event.state == "done" and self._acting and isinstance(step := self._steps[self._acting], Do):
                 self._evicted.add(step.uid)
             show(event)
 
+        self._began = self.writer.now
         groups = GroupReader(self.writer, self.members)
         while True:
             result = run(self._decide, self.writer, "", "", on_event, read=lambda *_: self.read_nodes(), groups=groups)
@@ -283,22 +354,22 @@ class Drain:
                 return result
             self._steps[self._acting] = result  # A failed switchover stops only its group.
 
-    def left(self) -> Iterator[tuple[ObjectRef, str, str]]:
-        """Yield (object, node, reason) for the pods that were last seen on the nodes, and for groups that are not back."""
+    def left(self) -> Iterator[Left]:
+        """Yield the pods that were last seen on the nodes, and the groups that are not back."""
         pods = [pod for pod in self._pods if uid_of(pod) not in self._evicted or is_terminating(pod)]
         subjects = [self.evictions.get(uid_of(pod)) or ObjectRef.of(pod) for pod in pods]
         for pod, subject in zip(pods, subjects, strict=True):
-            yield (
+            yield Left(
                 ObjectRef.of(pod),
                 node_of(pod),
                 self._why_stays(pod) or reason_of(self._steps.get(subject)) or "not evicted yet",
             )
         for ref in (group.ref for group in self.record.groups if group.ref not in subjects):
             if reason := reason_of(self._steps.get(ref)):
-                yield ref, "", reason
+                yield Left(ref, "", reason)
 
     def _why_stays(self, pod: Obj) -> str:
-        if is_lost(self._nodes.get(node_of(pod), {})):
+        if is_lost(self._nodes.get(node_of(pod), {})) and not self.record.options.skip_wait_after:
             return LOST
         if is_terminating(pod):
             return ""
@@ -316,6 +387,8 @@ class Drain:
             writes = (release(node, aborts=False) for node in nodes.values() if stored_record(node))
             return next(writes, None) or Done(f"drained {join_words(self.record.nodes)}")
         if first := self._until_cordoned(nodes):
+            if isinstance(first, Do) and not self.has_written and not all(map(record_of, nodes.values())):
+                return self._before_cordon() or first
             return first
         while True:
             while self._round:
@@ -332,6 +405,37 @@ class Drain:
             if not self._has_waited and not any(isinstance(s, Do | SwitchOver) for s in self._steps.values()):
                 return self._end_of_round(nodes)
             self._begin_round()
+
+    def _before_cordon(self) -> Wait | Stop | None:
+        """Ask all groups again: the plan may be old, and some operators answer a cordon with a switchover."""
+        self._pods = self._read_pods()
+        self._plan_replacements()
+        steps = {group.ref: self.step_of_group(group) for group in self.record.groups}
+        self._steps = {ref: step for ref, step in steps.items() if is_blocker(step)}
+        stops = [step for step in self._steps.values() if isinstance(step, Stop)]
+        waits = [step for step in self._steps.values() if isinstance(step, Wait)]
+        if stops:
+            return stops[0]
+        return self._within_timeout(waits[0]) if waits else None
+
+    def _plan_replacements(self) -> None:
+        """Let the plan hold for members that were restarted on their node before the cordon, with the same storage."""
+        present = {ObjectRef.of(pod): pod for pod in self._pods}
+        for old in self.planned:
+            new = present.get(ObjectRef.of(old))
+            if new is None or _storage_of(new) != _storage_of(old):
+                continue
+            self.evictions[uid_of(new)] = self.evictions[uid_of(old)]
+            if uid_of(old) in self.pending:
+                self.pending.add(uid_of(new))
+            if uid_of(old) in self.losses:
+                self.losses[uid_of(new)] = self.losses[uid_of(old)]
+
+    def _within_timeout(self, wait: Wait) -> Wait | Stop:
+        timeout = self.record.options.timeout
+        if timeout and self.writer.now - self._began >= timeout:
+            return Stop(f"timed out after {human_duration(timeout)} waiting {wait.with_hint}")
+        return wait
 
     def _until_cordoned(self, nodes: dict[str, Obj]) -> Do | Stop | None:
         """All nodes come first, so that no pod moves to one that is drained next."""
@@ -360,21 +464,25 @@ class Drain:
 
     def _read_pods(self) -> list[Obj]:
         lists = ((node, self.writer.select(PODS, fieldSelector=f"spec.nodeName={node}")) for node in self.record.nodes)
-        return [pod for node, pods in lists for pod in pods if node_of(pod) == node and must_leave(pod)]
+        return [pod for node, pods in lists for pod in pods if node_of(pod) == node and self.must_leave(pod)]
 
     def _end_of_round(self, nodes: dict[str, Obj]) -> Do | SwitchOver | Wait | Stop | Done:
         """Nothing could be done in this round."""
         self._has_waited = True
         if waits := [step for step in self._steps.values() if isinstance(step, Wait)]:
-            return min(waits, key=lambda wait: bool(wait.detail))  # One with a detail may never end.
+            # One with a detail may never end.
+            return self._within_timeout(min(waits, key=lambda wait: bool(wait.detail)))
         self._pods = self._read_pods()
         if any(self.left()):
             return Stop(f"the drain of {join_words(self.record.nodes)} is incomplete")
         self._is_empty = True
         return self._decide(nodes)
 
-    def _evict(self, pod: Obj) -> Do:
-        ref, uid = ObjectRef.of(pod), uid_of(pod)
+    def eviction(self, pod: Obj) -> Do:
+        """Return the write that takes a pod off its node."""
+        options = self.record.options
+        ref = ObjectRef.of(pod)
+        uid = uid_of(pod)
         subject = self.evictions.get(uid) or ref
 
         def on_error(code: int, message: str) -> None:
@@ -385,35 +493,42 @@ class Drain:
             else:
                 self.stays[uid] = message
 
-        return Do(f"evict {ref.name} in {ref.namespace}", Evict(ref), uid, on_error=on_error)
+        action = (Delete if options.disable_eviction else Evict)(ref, grace_seconds=options.grace_seconds)
+        return Do(f"{options.verb} {ref.name} in {ref.namespace}", action, uid, on_error=on_error)
+
+    def _wait_for(self, pod: Obj, until: str, *, otherwise: str = "") -> Wait:
+        """Return a wait that shows the error of this pod, or else `otherwise`."""
+        detail = _error_of(pod, self.writer.server_time) or otherwise
+        return Wait(until, self.timeout, _diagnose(ObjectRef.of(pod)), detail=detail)
 
     # -- what one pod or group needs next
 
     def _step_of_pod(self, pod: Obj, listed: Callable[[str, str], list[Obj]]) -> Step:
         """Without a PDB, a quarter of a workload's pods go at a time, as in the rolling update of a Deployment."""
-        name, namespace, owner = name_of(pod), namespace_of(pod), controller_of(pod) or {}
+        namespace = namespace_of(pod)
+        owner = controller_of(pod)
         if is_terminating(pod):
-            return Wait(f"until {name} in {namespace} has stopped", self.timeout, _diagnose(ObjectRef.of(pod)))
-        if is_ready(pod) and not budgets_selecting(listed(BUDGETS, namespace), labels_of(pod)):
+            return self._wait_for(pod, f"until {name_of(pod)} in {namespace} has stopped")
+        budgets = [] if self.record.options.disable_eviction else listed(BUDGETS, namespace)
+        if owner and is_ready(pod) and not budgets_selecting(budgets, labels_of(pod)):
             all_pods = [p for p in listed(PODS, namespace) if controller_of(p) == owner and not is_finished(p)]
             away = [p for p in all_pods if self._is_moving(p)]
             if len(away) >= max(1, len(all_pods) // 4):
                 ref = ObjectRef(owner["kind"], namespace, owner["name"])
-                return Wait(
-                    f"until {ref.full_name} has replaced its evicted pods",
-                    self.timeout,
-                    _diagnose(ObjectRef.of(away[0])),
-                )
-        return self._evict(pod)
+                return self._wait_for(away[0], f"until {ref.full_name} has replaced its evicted pods")
+        return self.eviction(pod)
 
     def _is_moving(self, pod: Obj) -> bool:
-        return uid_of(pod) in self._evicted or (self._is_new(pod) and not is_ready(pod) and not self._is_parked(pod))
+        if self._is_parked(pod):
+            return False
+        return uid_of(pod) in self._evicted or (self._is_new(pod) and not is_ready(pod))
 
     def _is_new(self, pod: Obj) -> bool:
         return str(metadata_of(pod).get("creationTimestamp")) >= self.record.since
 
     def _is_parked(self, pod: Obj) -> bool:
-        return self.record.options.allow_pending and _is_unschedulable(pod)
+        """Whether the user has accepted that this pod stays down."""
+        return (self.record.options.allow_pending and _is_unschedulable(pod)) or self._is_skipped(pod)
 
     def read_namespace(self, namespace: str) -> Evidence:
         """A dump may lack lists. In a live cluster, a group that is not seen would be evicted without any check."""
@@ -425,12 +540,15 @@ class Drain:
         """Read the group, ask its members, and return what it needs next. Raises RequestError."""
         ref = group.ref
         evidence, where = self.read_namespace(ref.namespace), f" in {ref.namespace}"
-        found = (
-            a for a in namespace_in(evidence, ref.namespace).applications for w in a.workloads if w.name == ref.name
-        )
+        found = (a for a in groups_in(evidence, ref.namespace) for w in a.workloads if w.name == ref.name)
         application = next(found, None)
         if (application.replicas if application else 0) < group.size:
-            return Wait(f"until {ref.name}{where} has all its pods again", self.timeout, "see the log of its operator")
+            return Wait(
+                f"until {ref.name}{where} has all its pods again",
+                self.timeout,
+                "see the log of its operator",
+                detail=f"it had {group.size}",
+            )
         if application is None:
             return None
         if reason := change_in_progress(application, evidence):
@@ -455,21 +573,20 @@ class Drain:
 
     def _until_back(self, application: Application) -> Wait | Stop | None:
         """Wait for the members that may have been evicted. Which ones were is not recorded: they are missing or new."""
-        if old := next(filter(is_terminating, pods_of(application)), None):
+        # A pod that has finished still keeps its name from its successor.
+        pods = (pod for workload in application.workloads for pod in workload.pods)
+        terminating = [pod for pod in pods if is_terminating(pod)]
+        if old := next((pod for pod in terminating if not self._is_skipped(pod)), None):
             if self._why_stays(old):
                 return Stop(f"{name_of(old)} is terminating, but {LOST}")
-            return Wait(f"until {name_of(old)} has stopped", self.timeout, _diagnose(ObjectRef.of(old)))
+            return self._wait_for(old, f"until {name_of(old)} has stopped", otherwise="it is terminating")
         for member in application.members:
             pod = application.pods.get(member.name)
-            if pod is None or (self._is_new(pod) and not is_ready(pod) and not self._is_parked(pod)):
-                ref = ObjectRef.of(pod or member.workload.obj)
-                detail = (condition(pod, "PodScheduled") or {}).get("message", "") if pod else "it has no pod"
-                return Wait(
-                    f"until {name_of(pod) if pod else member.name} is ready",
-                    self.timeout,
-                    _diagnose(ref),
-                    detail=detail,
-                )
+            if pod is None and member.name not in map(name_of, terminating):
+                hint = _diagnose(ObjectRef.of(member.workload.obj))
+                return Wait(f"until {member.name} is ready", self.timeout, hint, detail="it has no pod")
+            if pod and self._is_new(pod) and not is_ready(pod) and not self._is_parked(pod):
+                return self._wait_for(pod, f"until {name_of(pod)} is ready", otherwise="it is starting")
         return None
 
     def in_order(self, pods: Sequence[Obj], leaders: Collection[str]) -> list[Obj]:
@@ -477,31 +594,54 @@ class Drain:
         return sorted(pods, key=lambda p: (uid_of(p) in self.pending, name_of(p) in leaders, is_ready(p), name_of(p)))
 
     def _next(self, group: Group, application: Application, view: SetView, answers: GroupView) -> Step:
-        options, leaders, operator = (
-            self.record.options,
-            leaders_of(application, answers),
-            switching_operator(application),
-        )
+        options = self.record.options
+        leaders = leaders_of(application, answers.status)
+        if operator := switching_operator(application):
+            leaders = labelled_primaries(application) or leaders
         own = pods_of(application)
         here = [name_of(pod) for pod in own if node_of(pod) in self.record.nodes]
         gate = Gate(
             view, answers, self.timeout, group.switchover and not operator, here, ignored=options.ignore_problem
         )
-        parked = [name_of(pod) for pod in own if self._is_parked(pod)]
-        pods = self.in_order([p for p in own if name_of(p) in here and not self._why_stays(p)], leaders)
+        parked = [name_of(pod) for w in application.workloads for pod in w.pods if self._is_parked(pod)]
+        pods = self.in_order([p for p in own if self.must_leave(p) and not self._why_stays(p)], leaders)
         if parked and pods:
-            return Stop(f"{join_words(parked)} has no node, and only one member of a group may be down")
-        if (
-            wait := gate.until_caught_up([name_of(p) for p in own if self._is_new(p) and name_of(p) not in parked])
-        ) or not pods:
+            return Stop(f"{join_words(parked)} stays down, and only one member of a group may be down")
+        if wait := gate.until_caught_up([name_of(p) for p in own if self._is_new(p) and name_of(p) not in parked]):
             return wait
-        pod = next((pod for pod in pods if uid_of(pod) not in self.pending and gate.goes_first(name_of(pod))), pods[0])
+        if operator and (first := self._until_operator_is_done(application, gate, pods)):
+            return first
+        if not pods:
+            return None
+        early = [p for p in pods if uid_of(p) not in self.pending and not (operator and name_of(p) in leaders)]
+        pod = next((pod for pod in early if gate.goes_first(name_of(pod))), pods[0])
         if step := self._until_spared(pod, application) or self._until_first(group, own):
             return step
-        if operator and name_of(pod) in leaders and not options.no_switchover:
+        return gate.before_restart(name_of(pod)) or self.eviction(pod)
+
+    def _until_operator_is_done(self, application: Application, gate: Gate, pods: Sequence[Obj]) -> Step:
+        """Return what the switchover needs that an operator begins on a cordon. `pods` have yet to be evicted."""
+        operator = switching_operator(application)
+        status = gate.group.status
+        if sign := unfinished_switchover(application, status):
+            hint = "see the log of its operator"
+            return Wait(f"until {operator} has a primary for {application.name}", self.timeout, hint, detail=sign)
+        names = labelled_primaries(application) or leaders_of(application, status)
+        primary = next(
+            (p for p in pods_of(application) if name_of(p) in names and node_of(p) in self.record.nodes), None
+        )
+        if primary is None:
+            return None
+        if not is_cordoned(self._nodes.get(node_of(primary), {})):
+            step = self._until_spared(primary, application) or gate.before_restart(name_of(primary))
+            if is_blocker(step):
+                return step
+        if self.record.options.no_switchover or not pods:
+            return None
+        if pods[0] is primary or can_move_primary(primary, application, self.record.nodes):
             hint = "to evict it without a switchover, add --no-switchover"
-            return Wait(f"until {operator} has moved the primary away from {name_of(pod)}", self.timeout, hint)
-        return gate.before_restart(name_of(pod)) or self._evict(pod)
+            return Wait(f"until {operator} has moved the primary away from {name_of(primary)}", self.timeout, hint)
+        return None
 
     def _until_spared(self, pod: Obj, application: Application) -> Wait | Stop | None:
         """What can be said without the members' answers."""

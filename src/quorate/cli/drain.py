@@ -7,35 +7,63 @@ import click
 from quorate.cli.changes import WithVerbs, change_options, member_options
 from quorate.cli.inputs import input_options
 from quorate.cli.options import output_option
-from quorate.cli.parsing import DURATION, combined, flag, option
+from quorate.cli.parsing import DURATION, TYPED, Parsed, combined, flag, option, section
 from quorate.inputs.given import Input
 
 if TYPE_CHECKING:
+    from quorate.change.drain import DrainOptions
     from quorate.change.live_drain import LiveDrain
 
 EXIT_CODES = "Exit codes: 0 done or planned; 1 refused, or pods are left or would be; 2 error; 130 interrupted."
 EPILOG = f"""\
 Examples:
   quorate drain node-1 --dry-run
-  quorate drain node-1 node-2 --delete-emptydir-data
+  quorate drain node-1 node-2 --ignore-daemonsets --timeout=20m
   quorate drain -l pool=old
   quorate drain node-1 --allow-pending
   quorate drain resume node-1
 
-The drain is simulated first, and nothing is changed until you confirm the plan. All nodes are cordoned, and stay so. Leaders are
-switched over, and each evicted member must catch up before the next of its group. No pod is deleted or forced, and those of
-DaemonSets stay.
+The drain is simulated first. Nothing is changed until you confirm the plan and every group can do without its pod. Then all
+nodes are cordoned, and stay so. Leaders are switched over, and each evicted member must catch up before the next of its group.
+No option of kubectl drain skips these checks.
 
 {EXIT_CODES}
 """
-drain_options = combined(
+
+
+def _label_selector(text: str) -> str:
+    from quorate.kube import selectors
+
+    selectors.parse(text)
+    return text
+
+
+kubectl_options = section(
+    "As in kubectl drain",
     flag(
-        "--delete-emptydir-data", help="Also evict pods that lose the data in emptyDir, ephemeral or hostPath volumes."
+        "--delete-emptydir-data", help="Also evict pods that may lose data in emptyDir, ephemeral or hostPath volumes."
     ),
+    flag("--force", help="Also evict pods without a controller. Nothing replaces them."),
+    flag("--ignore-daemonsets", help="Leave the pods of DaemonSets: the default. With =false they block the drain."),
+    option("--pod-selector", type=Parsed("selector", _label_selector), help="Evict only pods with these labels."),
+    option("--grace-period", type=int, metavar="SECONDS", help="Time for each pod to stop; if negative, its own."),
+    option(
+        "--timeout", type=DURATION, help="Give up after this time; 0: never. By default after 10m without progress."
+    ),
+    flag("--disable-eviction", help="Delete the pods, which bypasses PodDisruptionBudgets."),
+    option(
+        "--skip-wait-for-delete-timeout",
+        type=int,
+        metavar="SECONDS",
+        help="Do not wait for pods whose deletionTimestamp is older, as on a node that is down.",
+    ),
+    option("--chunk-size", type=click.IntRange(min=0), help="Objects in each page of a list; 0: all at once."),
+)
+drain_options = combined(
     flag("--allow-pending", help="Also evict pods that cannot start elsewhere, as for a reboot: one member per group."),
     flag("--ignore-simulation", help="Try evictions that the simulation rules out, e.g. with a node autoscaler."),
-    option("--timeout", type=DURATION, help="How long to wait without progress; by default 10m."),
     member_options,
+    kubectl_options,
 )
 
 
@@ -48,9 +76,7 @@ def _example(verb: str) -> str:
 @change_options()
 def drain(given: Input, output: str, yes: bool, dry_run: bool, **options: Any) -> int:
     """Drain nodes: switch leaders over, and evict one member of each group at a time."""
-    from quorate.change.drain import DrainOptions
-
-    return _live(given, output, begins=True).begin(DrainOptions(**options), yes=yes, dry_run=dry_run)
+    return _live(given, output, begins=True).begin(_options(**options), yes=yes, dry_run=dry_run)
 
 
 @drain.command(epilog=_example("status"))
@@ -66,9 +92,7 @@ def status(given: Input, output: str) -> int:
 @change_options()
 def resume(given: Input, output: str, yes: bool, dry_run: bool, **options: Any) -> int:
     """Continue a drain. It keeps its options, and takes further ones."""
-    from quorate.change.drain import DrainOptions
-
-    return _live(given, output).resume(DrainOptions(**options), yes=yes, dry_run=dry_run)
+    return _live(given, output).resume(_options(**options), yes=yes, dry_run=dry_run)
 
 
 @drain.command(epilog=_example("abort"))
@@ -76,6 +100,20 @@ def resume(given: Input, output: str, yes: bool, dry_run: bool, **options: Any) 
 def abort(given: Input, output: str, yes: bool, dry_run: bool) -> int:
     """Uncordon the nodes that the drain has cordoned. Evicted pods stay where they are."""
     return _live(given, output).abort(yes=yes, dry_run=dry_run)
+
+
+def _was_typed(word: str) -> bool:
+    return word in click.get_current_context().meta[TYPED]
+
+
+def _options(*, ignore_daemonsets: bool, chunk_size: int | None, **options: Any) -> "DrainOptions":
+    from quorate.change.drain import DrainOptions
+
+    return DrainOptions(
+        ignore_daemonsets=ignore_daemonsets or not _was_typed("--ignore-daemonsets=false"),
+        server_dry_run=_was_typed("--dry-run=server"),
+        **options,
+    )
 
 
 def _live(given: Input, output: str, *, begins: bool = False) -> "LiveDrain":

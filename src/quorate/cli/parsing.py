@@ -20,6 +20,8 @@ Candidates = Callable[[dict[str, Any]], Iterable[str]]
 """Returns the words that may complete a parameter, given the values of those that were typed before it."""
 ARGUMENTS = "quorate.arguments"
 """The key of `Context.meta` for the words after the command's name."""
+TYPED = "quorate.typed"
+"""The key for the same words as they were typed, with the values of flags: --dry-run=server."""
 _FLAG_VALUES = {"true": True, "false": False}
 _DRY_RUN_VALUES = {"client": True, "server": True, "none": False}
 _MAY_BE_EMPTY = ("--job", "--alertmanager", "--cluster-label")
@@ -31,6 +33,7 @@ class Command(click.Command):
     """A command whose function returns the exit code, and whose epilog keeps the layout of its examples."""
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
+        ctx.meta[TYPED] = tuple(args)
         args, turned_off = self._with_kubectl_spellings(args)
         ctx.meta[ARGUMENTS] = tuple(args)
         if not ctx.resilient_parsing and getattr(self, "invoke_without_command", True):  # else its subcommand does

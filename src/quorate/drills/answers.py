@@ -14,7 +14,7 @@ from quorate.drills.models import replicas
 from quorate.drills.simulated_application import SimulatedApplication
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
-from quorate.kube.objects import field_at, name_of, namespace_of, uid_of
+from quorate.kube.objects import field_at, name_of, namespace_of
 from quorate.kube.pod import container_statuses, node_of, phase
 from quorate.model.application import Application
 from quorate.model.discovery import namespace_in
@@ -150,7 +150,12 @@ class SimulatedMembers:
 
 
 def _identity(spec: Application) -> object:
-    return [uid_of(w.obj) for w in spec.workloads], [m.name for m in spec.members], spec.software.id, spec.rules
+    return (
+        [w.obj["metadata"].get("uid") for w in spec.workloads],
+        [m.name for m in spec.members],
+        spec.software.id,
+        spec.rules,
+    )
 
 
 def _leading_pods(application: SimulatedApplication) -> list[str]:

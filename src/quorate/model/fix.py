@@ -139,7 +139,7 @@ class Create:
 
 @dataclass(frozen=True, slots=True)
 class Delete:
-    """A deletion with the object's own grace period. `orphan` keeps its dependents.
+    """A deletion. `orphan` keeps the object's dependents; `grace_seconds` replaces a pod's own grace period.
 
     `wait` is false if the object stays until a later step is done, as a PVC does until its pod is gone.
     """
@@ -147,13 +147,15 @@ class Delete:
     ref: ObjectRef
     orphan: bool = False
     wait: bool = True
+    grace_seconds: int | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class Evict:
-    """The eviction of a pod, which respects its PodDisruptionBudgets."""
+    """The eviction of a pod, which respects its PodDisruptionBudgets. `grace_seconds` replaces its own grace period."""
 
     ref: ObjectRef
+    grace_seconds: int | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -61,7 +61,7 @@ class Transport(Protocol):
 
 
 class ClusterWriter:
-    """Reads and writes objects. Methods raise RequestError. It never sends a grace period, so it cannot force a deletion."""
+    """Reads and writes objects. Methods raise RequestError. It never forces a deletion."""
 
     def __init__(self, transport: Transport, manager: str = MANAGER) -> None:
         self.transport, self.manager = transport, manager
@@ -118,13 +118,13 @@ class ClusterWriter:
             case Create():
                 return self._write("POST", path.rpartition("/")[0], query, JSON, do.obj)
             case Delete():
-                options = _options(uid, version, dry_run)
+                options = _options(uid, version, dry_run) | _grace_period(do)
                 options["propagationPolicy"] = "Orphan" if do.orphan else "Background"
                 return self._write("DELETE", path, {}, JSON, options)
             case Evict():
                 meta = {"name": do.ref.name, "namespace": do.ref.namespace}
                 body = {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": meta}
-                options = _options(uid, "", dry_run)
+                options = _options(uid, "", dry_run) | _grace_period(do)
                 return self._write("POST", f"{path}/eviction", {}, JSON, {**body, "deleteOptions": options})
 
     def _write(self, method: str, path: str, query: Query, content_type: str, body: Any) -> Obj:
@@ -155,6 +155,11 @@ def _options(uid: str, version: str, dry_run: bool) -> Obj:
     if dry_run:
         out["dryRun"] = ["All"]
     return out
+
+
+def _grace_period(do: Delete | Evict) -> Obj:
+    """With 0 the API server would remove a pod that still runs, so it becomes 1, as in `kubectl delete`."""
+    return {} if do.grace_seconds is None else {"gracePeriodSeconds": max(1, do.grace_seconds)}
 
 
 def _kind(resource: str) -> APIResource:

@@ -1,0 +1,303 @@
+"""The plan of a drain: which pods go and in which order, what blocks it, and what cannot be undone."""
+
+from collections.abc import Callable, Collection, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from typing import NamedTuple
+
+from quorate.change import drain
+from quorate.change.copy_jobs import OF_SET
+from quorate.change.drain import Drain, DrainOptions, Group, Left, controller_kind
+from quorate.change.drain_groups import (
+    groups_in,
+    leaders_of,
+    pods_of,
+    switching_operator,
+    unmanaged_peers,
+    workload_of_pods,
+)
+from quorate.engine.first_answers import Recorded, ask_first
+from quorate.engine.gate import can_switch_over
+from quorate.engine.group_view import GroupReader
+from quorate.engine.steps import Stop
+from quorate.kube import Obj
+from quorate.kube.budgets import BUDGETS, Budget, budgets_selecting
+from quorate.kube.clock import SECOND
+from quorate.kube.objects import controller_of, labels_of, name_of, namespace_of, spec_of, uid_of
+from quorate.kube.pod import claim_names, grace_period, is_ready, is_terminating, node_of
+from quorate.kube.stateful_sets import PODS
+from quorate.model.application import Application
+from quorate.model.evidence import Evidence
+from quorate.model.fix import ObjectRef
+from quorate.model.pod_owner import owner_of
+from quorate.model.storage.directories import data_directories
+from quorate.model.storage.local_data import volumes_with_data
+from quorate.model.wording import join_words, some
+from quorate.sources.cluster.connection import RequestError
+
+TOO_MANY_REQUESTS = 429
+PodKey = tuple[str, str]
+Place = Callable[[Evidence, Collection[str], Collection[PodKey]], tuple[dict[PodKey, str], list[PodKey]]]
+"""Simulates evictions from nodes. Returns the pods that find no other node, with the reason, and those that are preempted."""
+
+
+@dataclass
+class Plan:
+    """What a drain will do.
+
+    steps        a line for each group, and for the other pods of each namespace
+    left         what cannot be evicted now
+    is_refused   whether some of that needs the user, so that it is of no use to wait
+    """
+
+    drain: Drain
+    is_dry_run: bool
+    steps: list[str] = field(default_factory=list)
+    left: list[Left] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)
+    is_refused: bool = False
+
+    def leave(self, pod: Obj, reason: str) -> None:
+        self.left.append(Left(ObjectRef.of(pod), node_of(pod), reason))
+
+
+class Loss(NamedTuple):
+    """What an eviction destroys, and the option with which the user accepts that."""
+
+    text: str
+    option: str
+    is_accepted: bool
+
+
+def make_plan(state: Evidence, run: Drain, place: Place, *, dry_run: bool = False) -> Plan:
+    """Decide about each pod of the nodes, and tell `run`. `state` has all namespaces. Raises RequestError."""
+    plan = Plan(run, dry_run)
+    run.read_nodes()
+    on_nodes = [pod for pod in state.list(PODS) if node_of(pod) in run.record.nodes]
+    pods = [pod for pod in on_nodes if run.must_leave(pod)]
+    names = {namespace_of(pod) for pod in on_nodes if run.must_leave(pod) or controller_kind(pod) != "DaemonSet"}
+    namespaces = {name: run.read_namespace(name) for name in sorted(names)}
+    applications = [one for name, evidence in namespaces.items() for one in groups_in(evidence, name)]
+    owners = {uid_of(pod): application for application in applications for pod in pods_of(application)}
+
+    for pod in (pod for pod in pods if not is_terminating(pod)):
+        _check_pod(run, pod, owners.get(uid_of(pod)), state, namespaces[namespace_of(pod)])
+    replaced = [pod for pod in pods if uid_of(pod) not in run.stays and controller_of(pod)]
+    plan.notes += _simulate(state, run, place, replaced)
+    for pod in pods:
+        _plan_pod(plan, pod, owners.get(uid_of(pod)))
+
+    for application in applications:
+        own = [pod for pod in run.planned if owners.get(uid_of(pod)) is application]
+        if own or _is_switched_by_cordon(application, run.record.nodes):
+            _plan_group(plan, application, own, namespaces[application.namespace])
+    for name in namespaces:
+        _plan_others(plan, [pod for pod in run.planned if namespace_of(pod) == name and uid_of(pod) not in owners])
+    return plan
+
+
+def try_on_server(plan: Plan) -> None:
+    """Send the cordons and evictions with dryRun=All, and add what the API server refuses to the plan."""
+    run = plan.drain
+    writes = [(name, drain.cordon(node, run.record)) for name, node in run.read_nodes().items()]
+    writes += [(node_of(pod), run.eviction(pod)) for pod in run.planned]
+    for node, write in writes:
+        try:
+            run.writer.send(write.action, write.uid, "", dry_run=True)
+        except RequestError as error:
+            if error.code == TOO_MANY_REQUESTS:  # A PDB may allow it after a switchover, or when other pods are back.
+                plan.notes.append(f"the drain would wait to {write.summary}: {error}")
+            else:
+                plan.left.append(Left(write.action.ref, node, str(error)))
+
+
+def _is_switched_by_cordon(application: Application, nodes: Collection[str]) -> bool:
+    """An operator does not know which pods the drain leaves out."""
+    return bool(switching_operator(application)) and any(node_of(pod) in nodes for pod in pods_of(application))
+
+
+def _check_pod(run: Drain, pod: Obj, application: Application | None, state: Evidence, namespace: Evidence) -> None:
+    """Tell `run` if a pod must stay wherever it could start, and what is lost with it."""
+    options = run.record.options
+    blocker = drain.change_in_progress(application, namespace) if application else _unmanaged_member(pod, namespace)
+    if blocker := blocker or next(_obstacles(pod, application, state, options), None):
+        run.stays[uid_of(pod)] = blocker
+    else:
+        _record_losses(run, pod, list(_losses(pod, application, namespace, options)))
+
+
+def _unmanaged_member(pod: Obj, namespace: Evidence) -> str | None:
+    """Return why --force is not enough for a pod without a controller: its group would lose a member for good."""
+    if controller_of(pod):
+        return None
+    if (owner := owner_of(pod)).kind == "StatefulSet":
+        return f"statefulset/{owner.name} no longer owns it. Finish the resize of that, or create it again"
+    if peers := unmanaged_peers(pod, namespace):
+        return (
+            f"no controller would replace it, and it may form a group with {some(peers, 5)}. Remove it from the group, "
+            "then delete the pod yourself"
+        )
+    return None
+
+
+def _losses(pod: Obj, application: Application | None, namespace: Evidence, options: DrainOptions) -> Iterator[Loss]:
+    if controller_of(pod) is None:
+        yield Loss("no controller replaces it", "--force", options.force)
+    if not (_volumes(pod, "emptyDir") or _volumes(pod, "ephemeral")):
+        return
+    # The pod counts, not the template of its workload, which may have changed since.
+    alone = workload_of_pods([pod], namespace)
+    workloads = (w for w in application.workloads if uid_of(pod) in map(uid_of, w.pods)) if application else ()
+    recognised = next(iter(workloads), alone).own
+    directories = data_directories(alone.obj, alone.context, recognised.software)
+    holds_data = recognised.holds_data if recognised.software.known else None
+    for volume in volumes_with_data(pod, directories, holds_data=holds_data):
+        text = f"any data in its {volume.kind} {volume.name} ({volume.path}) is deleted with it"
+        yield Loss(text, "--delete-emptydir-data", options.delete_emptydir_data)
+
+
+def _record_losses(run: Drain, pod: Obj, losses: Sequence[Loss]) -> None:
+    uid = uid_of(pod)
+    if refused := [loss for loss in losses if not loss.is_accepted]:
+        options = " ".join(dict.fromkeys(loss.option for loss in refused))
+        run.stays[uid] = f"{'; '.join(loss.text for loss in refused)}. To accept that, add {options}"
+    elif losses:
+        run.losses[uid] = "; ".join(filter(None, (run.losses.get(uid), *(loss.text for loss in losses))))
+
+
+def _plan_pod(plan: Plan, pod: Obj, application: Application | None) -> None:
+    run = plan.drain
+    uid = uid_of(pod)
+    moves = uid not in run.stays and uid not in run.pending and not is_terminating(pod)
+    if moves and application and application.holds_data and (names := _data_on_host(pod)):
+        text = f"the data in its hostPath {join_words(names)} does not move to another node"
+        _record_losses(run, pod, [Loss(text, "--delete-emptydir-data", run.record.options.delete_emptydir_data)])
+    if uid in run.stays:
+        plan.leave(pod, run.stays[uid])
+        plan.is_refused = True
+    else:
+        run.planned.append(pod)
+        run.evictions[uid] = ObjectRef.of(application.workloads[0].obj) if application else None
+
+
+def _eviction_text(run: Drain, pod: Obj) -> str:
+    text = f"{run.record.options.verb} {name_of(pod)}"
+    loss = run.losses.get(uid_of(pod))
+    return f"{text} (cannot be undone: {loss})" if loss else text
+
+
+def _plan_others(plan: Plan, pods: Sequence[Obj]) -> None:
+    """Plan the pods of one namespace that belong to no group."""
+    run = plan.drain
+    steps = [_eviction_text(run, pod) for pod in pods if uid_of(pod) in run.losses]
+    if harmless := [name_of(pod) for pod in pods if uid_of(pod) not in run.losses]:
+        steps.append(f"{run.record.options.verb} {some(harmless, 5)}")
+    plan.steps += [f"other pods in {namespace_of(pods[0])}: {step}" for step in steps]
+    if jobs := [name_of(pod) for pod in pods if controller_kind(pod) == "Job"]:
+        plan.notes.append(
+            f"the Job of {some(jobs, 5)} is interrupted: it starts again, or fails if its backoffLimit is reached"
+        )
+
+
+def _data_on_host(pod: Obj) -> list[str]:
+    """Beside a PVC a hostPath is usually the time zone or a kernel setting."""
+    return [] if claim_names(pod) else _volumes(pod, "hostPath")
+
+
+def _volumes(pod: Obj, kind: str) -> list[str]:
+    return [volume["name"] for volume in spec_of(pod).get("volumes") or () if kind in volume]
+
+
+def _obstacles(pod: Obj, application: Application | None, state: Evidence, options: DrainOptions) -> Iterator[str]:
+    """Yield why the pod must not be evicted, wherever it could start."""
+    if drain.is_lost(state.get("nodes", "", node_of(pod)) or {}) and not options.skip_wait_after:
+        yield drain.LOST
+    if reason := drain.dying_claim(pod, state):
+        yield reason
+    if copied := labels_of(pod).get(OF_SET):
+        yield f"it copies data for a resize of statefulset/{copied}: finish or abort that first"
+    if controller_kind(pod) == "DaemonSet":
+        yield "its DaemonSet would replace it at once. To leave it on the node, use --ignore-daemonsets"
+    if is_ready(pod) and not options.ignore_simulation and not options.disable_eviction:
+        budgets = budgets_selecting(state.list(BUDGETS, namespace_of(pod)), labels_of(pod))
+        if len(budgets) > 1:
+            yield f"Kubernetes evicts no pod with several PodDisruptionBudgets: {join_words(map(name_of, budgets))}"
+        # One that selects a role, such as the primary, no longer covers the pod after a switchover.
+        for obj in (obj for obj in budgets if not (application and _selects_role(obj, application))):
+            covered = sum(bool(budgets_selecting([obj], labels_of(p))) for p in state.list(PODS, namespace_of(pod)))
+            if (budget := Budget(obj, covered)).never_allows:
+                yield (
+                    f"PodDisruptionBudget {budget.name} never allows an eviction ({budget.summary}). Change it, or add "
+                    "--ignore-simulation if an operator moves the pod when an eviction is tried"
+                )
+
+
+def _selects_role(budget: Obj, application: Application) -> bool:
+    covered = [bool(budgets_selecting([budget], labels_of(pod))) for pod in pods_of(application)]
+    return not all(covered) and not any(budgets_selecting([budget], w.pod_labels) for w in application.workloads)
+
+
+def _simulate(state: Evidence, run: Drain, place: Place, pods: Sequence[Obj]) -> Iterator[str]:
+    """Tell `run` which of these pods cannot start elsewhere, and yield notes."""
+    by_key, options = {(namespace_of(pod), name_of(pod)): pod for pod in pods}, run.record.options
+    unschedulable, preempted = place(state, run.record.nodes, by_key)
+    for key, message in unschedulable.items():
+        pod, reason = by_key[key], f"cannot start on another node ({message})"
+        if options.allow_pending:
+            run.pending.add(uid_of(pod))
+            yield f"{key[1]} in {key[0]} {reason}, so it is down until you uncordon {node_of(pod)}"
+        elif options.ignore_simulation or is_terminating(pod):
+            yield f"in the simulation, {key[1]} in {key[0]} {reason}. The drain waits for it"
+        else:
+            run.stays[uid_of(pod)] = (
+                f"it {reason}. To let it wait for this node, as for a reboot, add --allow-pending. If an autoscaler "
+                "adds a node for it, add --ignore-simulation"
+            )
+    if victims := [f"{name} in {namespace}" for namespace, name in preempted]:
+        yield f"to make room, the scheduler may preempt {some(victims, 5)}, without a switchover"
+
+
+def _plan_group(plan: Plan, application: Application, pods: Sequence[Obj], evidence: Evidence) -> None:
+    run, ref = plan.drain, ObjectRef.of(application.workloads[0].obj)
+    record, operator = run.record, switching_operator(application)
+    old = next((group for group in record.groups if group.ref == ref), None)
+    reader = GroupReader(run.writer, run.members, application=application)
+    recorded = Recorded(True, old.switchover) if old and old.queries else None
+    names = [] if operator else [*map(name_of, pods)]
+    first = ask_first(reader, drain.get_view(application, evidence), record.options, recorded, names)
+    size = max(application.replicas if application.workloads[0].is_equivalent else 0, old.size if old else 0)
+    group = Group(ref, first.fields["queries"], first.fields["switchover"], size)
+    run.record = replace(record, groups=(*(other for other in record.groups if other is not old), group))
+    leaders, steps = leaders_of(application, first.group.status), []
+    status = first.group.status
+    switching = [m.name for m in status.leaders if can_switch_over(m)] if status and group.switchover else []
+    for pod in run.in_order(pods, leaders):
+        name = name_of(pod)
+        if operator and name in leaders and not record.options.no_switchover:
+            steps.append(f"wait until {operator} has moved the primary away from {name}")
+        elif name in switching:
+            steps.append(f"switch over from {name}")
+        steps.append(_eviction_text(run, pod))
+    if steps:
+        plan.steps.append(f"{ref.full_name}: {', then '.join(steps)}")
+    plan.notes += [f"{ref.full_name}: {note}" for note in first.notes_for(dry_run=plan.is_dry_run)]
+    if len(application.up) == application.replicas:  # Otherwise the drain waits, and the reason is not an outage.
+        plan.notes += filter(None, (application.can_lose([name_of(pod)], budgets=False).reason for pod in pods))
+    plan.notes += _notes_on_group(run, application, pods, leaders)
+    step = run.step_of_group(group)
+    if drain.is_blocker(step):
+        plan.is_refused |= isinstance(step, Stop)
+        for pod in pods:
+            plan.leave(pod, drain.reason_of(step))
+        if not pods:
+            plan.left.append(Left(ref, "", drain.reason_of(step)))
+
+
+def _notes_on_group(
+    run: Drain, application: Application, pods: Sequence[Obj], leaders: Collection[str]
+) -> Iterator[str]:
+    primaries = [name_of(p) for p in pods_of(application) if name_of(p) in leaders and node_of(p) in run.record.nodes]
+    if primaries and (operator := switching_operator(application)):
+        yield f"on the cordon, {operator} switches over from {join_words(primaries)}. An abort does not switch back"
+    seconds = run.record.options.grace_seconds
+    if seconds is not None and (names := [name_of(pod) for pod in pods if seconds * SECOND < grace_period(pod)]):
+        yield f"--grace-period is shorter than that of {join_words(names)}: a server that needs longer to stop is killed"
