@@ -268,14 +268,14 @@ def test_who_leads_by_a_lease_or_the_lock_of_patroni() -> None:
 
 def test_the_plan_says_what_is_known_of_the_leader() -> None:
     seen = view(led_by())
-    first, second = notes_on_leader(seen, GroupView(Leaders((1,), "by its label")), "", 0)
+    first, second = notes_on_leader(seen, GroupView(Leaders((1,), "by its label")), "", range(3))
     assert first == "db-1 is the leader and is updated last (by its label)"
     assert second.startswith("until then, if db-0 is lost after its update, it may restart with the old template")
-    assert len(list(notes_on_leader(seen, GroupView(Leaders((1,), "by its label")), "", 1))) == 1
-    assert not list(notes_on_leader(seen, GroupView(Leaders()), "", 0))
+    assert len(list(notes_on_leader(seen, GroupView(Leaders((1,), "by its label")), "", range(1, 3)))) == 1
+    assert not list(notes_on_leader(seen, GroupView(Leaders()), "", range(3)))
     pod = {"spec": {"containers": [{"name": "etcd", "image": "etcd:v3.6.5"}]}, "metadata": {"labels": {"app": NAME}}}
     seen = view(world_with_set(template=pod, replicas=2))
-    assert "pass --leader POD" in next(notes_on_leader(seen, GroupView(Leaders()), "", 0))
+    assert "pass --leader POD" in next(notes_on_leader(seen, GroupView(Leaders()), "", range(3)))
     assert "has two members and loses its quorum" in next(notes_on_restarts(seen, seen.obj or {}))
 
 

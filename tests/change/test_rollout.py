@@ -237,7 +237,7 @@ def test_an_abort_after_the_last_update_begins_with_the_member_that_fails(settle
 def test_an_abort_warns_of_data_that_the_new_version_may_have_changed(settled: bytes) -> None:
     world = world_from_bytes(settled)
     start(world, update("db:2", plan=Plan(stop_at=1)), rollout.MACHINE)
-    (note,) = rollout.notes_on_abort(view(world))
+    (note,) = rollout.check_abort(view(world))
     assert "db=db:2 may have migrated the data of db-2" in note
 
 
@@ -245,5 +245,5 @@ def test_an_abort_names_a_downgrade_that_the_software_does_not_support() -> None
     container = {"name": "db", "image": "redis:7.2.4", "volumeMounts": [{"name": "data", "mountPath": "/data"}]}
     world = world_with_set(template={"metadata": {"labels": {"app": "db"}}, "spec": {"containers": [container]}})
     start(world, update("redis:7.4.1", plan=Plan(stop_at=1)), rollout.MACHINE)
-    (note,) = rollout.notes_on_abort(view(world))
+    (note,) = rollout.check_abort(view(world), ["unsupported-version"])
     assert note.startswith("db-2: Redis 7.4.1 to 7.2.4: the downgrade is not supported")

@@ -189,12 +189,11 @@ def test_a_commit_is_asked_for_after_the_removal_and_must_not_skip_a_member() ->
     assert done(group) == ["remove db-4 from the group", "delete PVC data-db-4", "remove db-3 from the group"]
 
 
-def test_replicas_has_no_manager_afterwards() -> None:
+def test_replicas_has_its_manager_back_afterwards() -> None:
     group = Group()
     scale(group, 2)
     managers = view(group.world).obj["metadata"]["managedFields"]
-    assert "kubectl" in {entry["manager"] for entry in managers}
-    assert not any("f:replicas" in entry["fieldsV1"].get("f:spec", {}) for entry in managers)
+    assert [one["manager"] for one in managers if "f:replicas" in one["fieldsV1"].get("f:spec", {})] == ["kubectl"]
 
 
 def manifest(image: str, *command: str, **metadata: Any) -> dict[str, Any]:

@@ -84,7 +84,10 @@ def test_what_fails_in_the_copy_is_refused(cluster: Cluster, run: Run) -> None:
         ),
         (["resize", "sts/db", "--storage", "1Gi"], "nothing to change"),
         (["rollout", "undo", "sts/db"], "quorate rollout abort to roll back"),
-        (["rollout", "restart", "sts/db"], "no such command: rollout restart (status, pause, resume, promote, abort)"),
+        (
+            ["rollout", "history", "sts/db"],
+            "no such command: rollout history (restart, status, pause, resume, promote, abort)",
+        ),
         (["rollout", "sts/db", "abort"], "write abort before sts/db"),
         (["rollout", "sts/db", "--image", "db=db:"], "the tag or digest is empty"),
         (["resize", "sts/db", "--storage", "much"], "expected a size"),

@@ -12,7 +12,7 @@ from quorate.kube.claims import STORAGE_PROVISIONER, annotation, is_growing, req
 from quorate.kube.objects import controller_of, labels_of, metadata_of, name_of, spec_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.quantity import canonical, compare
-from quorate.kube.stateful_sets import is_on_delete, ordinals, pod_name, template_names
+from quorate.kube.stateful_sets import is_on_delete, is_unobserved, ordinals, pod_name, template_names
 from quorate.model.application import Application
 from quorate.model.command import describe, kubectl, quorate
 from quorate.model.external_owners import (
@@ -56,16 +56,37 @@ def check_set(
         reasons.append(f"{label} is being deleted")
     if needs_members:
         if (restarts or not is_on_delete(obj)) and (rollout := open_rollout(view)):
-            reasons.append(
-                f"a rollout of {label} is not complete ({rollout}): finish or undo it first "
-                f"({view.rollout_command('status')})"
-            )
+            reasons.append(_unfinished(view, rollout))
         if (away := list(_members(view, obj))) and not (repairs and len(away) == 1 and view.down):
             reasons += [*away, otherwise] if otherwise else away
         reasons += view.dying_claims(ordinals(obj))
     if reasons:
         raise RefusedError(*reasons)
     return obj
+
+
+def check_pods_can_go(view: SetView, down: Collection[int]) -> None:
+    """Raise RefusedError unless pods may be replaced under the template that the StatefulSet has.
+
+    down   the ordinals of the broken pods among those that will be replaced. If that is one, it goes first
+    """
+    obj = check_set(view, needs_members=False)
+    reasons = list(view.dying_claims(view.members))
+    if is_unobserved(obj) or view.is_rolling:
+        reasons.append(_unfinished(view, open_rollout(view) or "the controller is replacing pods"))
+    away = list(_members(view, obj))
+    if len(away) > 1 or not down:
+        reasons += away
+    if reasons:
+        raise RefusedError(*reasons)
+
+
+def _unfinished(view: SetView, rollout: str) -> str:
+    assert view.obj is not None
+    label = view.ref.argument
+    is_held = is_on_delete(view.obj) or (view.outdated and not view.is_rolling)
+    command = quorate("rollout", label, n=view.namespace) if is_held else view.rollout_command("status")
+    return f"a rollout of {label} is not complete ({rollout}): finish or undo it first ({command})"
 
 
 def _owner(obj: Obj, label: str, of_volumes: bool) -> Iterator[str]:
@@ -232,7 +253,8 @@ def check_strategy(view: SetView, obj: Obj) -> None:
     if owner is not None and "updateStrategy" in applied_fields(obj):
         raise RefusedError(
             f"the manifest that {owner.name} applies sets updateStrategy, so a sync would release all pods of "
-            f"{view.ref.argument} for update: remove that field from the repository first"
+            f"{view.ref.argument} for update: remove that field from the repository first. Or commit the change with "
+            f"`type: OnDelete`, and after the sync run: {quorate('rollout', view.ref.argument, n=view.namespace)}"
         )
 
 

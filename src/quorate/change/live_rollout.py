@@ -1,6 +1,6 @@
-"""`quorate rollout`: start a rollout, or show, pause, resume or abort the one in progress."""
+"""`quorate rollout`: start a rollout or a restart, or show, pause, resume or abort the one in progress."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
@@ -10,18 +10,24 @@ from quorate.change import guards
 from quorate.change import rollout as machine
 from quorate.change.leadership import NO_LEADER, notes_on_leader
 from quorate.change.live import LiveChange
+from quorate.change.revisions import Revisions
 from quorate.change.rollout import Plan, change_of
 from quorate.change.trial import causes_of, hold, send_first
-from quorate.engine.first_answers import MemberOptions, Recorded, check_group
+from quorate.engine.first_answers import FirstAnswers, MemberOptions, Recorded, check_group
+from quorate.engine.gate import UNSUPPORTED_VERSION
+from quorate.engine.record import kind_of
 from quorate.engine.runner import Judge
-from quorate.engine.steps import RefusedError, Stop, SwitchOver, Wait
+from quorate.engine.steps import Do, RefusedError, Stop, SwitchOver, Wait
 from quorate.engine.user_checks import UserChecks
 from quorate.engine.view import SetView, open_rollout
 from quorate.errors import UsageError
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.kube.objects import all_containers_in, field_at, name_of, namespace_of, non_null, with_spec
-from quorate.kube.stateful_sets import partition_of
+from quorate.kube.pod import node_of
+from quorate.kube.stateful_sets import is_on_delete, ordinals, partition_of
 from quorate.model.command import quorate
+from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import ObjectRef, replace_field
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
@@ -61,6 +67,26 @@ class RolloutOptions(MemberOptions):
         return non_null(of_plan)
 
 
+@dataclass(frozen=True, slots=True)
+class _Start:
+    """A rollout that has passed the checks of its kind.
+
+    begin          takes the view and `plan`, and returns the first write
+    members        the ordinals of the pods that it replaces
+    old, new       the pod templates
+    by_partition   whether it writes the update strategy; otherwise it only deletes pods
+    updated        the number of pods that have the new template already
+    """
+
+    begin: Callable[..., Do]
+    members: Sequence[int]
+    old: Obj
+    new: Obj
+    notes: Sequence[str]
+    by_partition: bool = True
+    updated: int = 0
+
+
 def run_rollout(change: LiveChange, verb: str, options: RolloutOptions) -> int:
     """Begin a rollout, or carry out `verb` on the one that is in progress. Return the exit code. Raises QuorateError."""
     view, fields = change.view, options.plan_fields()
@@ -68,56 +94,156 @@ def run_rollout(change: LiveChange, verb: str, options: RolloutOptions) -> int:
     judge = UserChecks(change.cluster, view.namespace, options.check_query, prometheus, options.check_command)
     if fields.get("leader", NO_LEADER) not in (NO_LEADER, "", *view.members.values()):
         raise UsageError(f"--leader {fields['leader']}: not a pod of {view.ref.argument}")
-    if verb:
+    if verb not in ("", "restart"):
         return _act(change, verb, judge, options)
-    if view.record is not None:
+    has_template = bool(options.image or options.template)
+    if view.record is not None and (verb or has_template or not _is_overtaken(view)):
         return change.refuse_second()
+    choose = _restart if verb else _new_template if has_template else _applied_template
     try:
-        obj = guards.check_set(view, repairs=True)
-        guards.check_strategy(view, obj)
-        template = _template(change.writer, view, options.image, options.template)
-        new = {**obj, "spec": {**obj["spec"], "template": template}}
-        if not options.committed:
-            # A commit before the partition is raised would update all pods unverified.
-            how = "add --committed, and commit these fields when this command asks you to, not before"
-            guards.check_committed(view, obj, new["spec"], how)
-        if template == obj["spec"]["template"]:
-            return change.end("unneeded", f"{view.ref.argument} already has this template: nothing to change")
-        versions = guards.check_versions(obj, new, options.ignore_problem)
-        first = change.ask_first(options)
-        check_group(view, first.group, options.ignore_problem)
+        if start := choose(change.writer, view, options):
+            return _begin(change, start, judge, options)
     except RefusedError as error:
         return change.end("refused", str(error))
-    fields |= first.fields
-    plan = Plan(stop_at=1 if options.canary else -1, committed=options.committed, **fields)
+    if verb:
+        return change.end("unneeded", f"{view.ref.argument} has no pods: nothing to restart")
+    if has_template:
+        return change.end("unneeded", f"{view.ref.argument} already has this template: nothing to change")
+    restart = quorate("rollout", "restart", view.ref.argument, n=view.namespace)
+    text = f"all pods of {view.ref.argument} have its template: nothing to roll out. For a new one, pass --image or --template"
+    return change.end("unneeded", text, (), {"restart them": restart})
+
+
+def _begin(change: LiveChange, start: _Start, judge: Judge, options: RolloutOptions) -> int:
+    """Query the members, and run the rollout. Returns the exit code. Raises RefusedError."""
+    view = change.view
+    assert view.obj is not None
+    first = change.ask_first(options, pods=[view.members[i] for i in start.members])
+    check_group(view, first.group, options.ignore_problem)
+    fields = {**options.plan_fields(), **first.fields}
+    plan = Plan(stop_at=start.updated + 1 if options.canary else -1, committed=options.committed, **fields)
     notes = (
-        *notes_on_leader(view, first.group, plan.leader, partition_of(obj)),
+        *notes_on_leader(view, first.group, plan.leader, start.members, by_partition=start.by_partition),
         *(f"{name} is down, and is updated first" for name in view.unready(view.members)),
         *first.notes_for(dry_run=options.dry_run),
-        *guards.notes_on_restarts(view, obj),
-        *versions,
-        *guards.notes_on_owner(obj),
+        *guards.notes_on_restarts(view, view.obj),
+        *start.notes,
     )
-    begin = partial(machine.begin, template=template, plan=plan, down=view.down)
     return change.start(
-        begin,
+        partial(start.begin, plan=plan),
         notes,
         yes=options.yes,
         dry_run=options.dry_run,
         judge=judge,
-        new=[new],
+        new=[with_spec(view.obj, template=start.new)],
+        must_work=not options.ignore_simulation,
         overrules=options.ignore_simulation,
         group=first.group,
     )
 
 
+def _new_template(writer: ClusterWriter, view: SetView, options: RolloutOptions) -> _Start | None:
+    """Check a rollout of --image or --template. None if there is nothing to do. Raises RefusedError, UsageError."""
+    obj = guards.check_set(view, needs_members=False)
+    old = obj["spec"]["template"]
+    template = _template(writer, view, options.image, options.template)
+    members = ordinals(obj)[partition_of(obj) :]
+    # A partition in the middle stays in force: repeating a command must not promote its canary.
+    if template == old and (is_on_delete(obj) or not members):
+        return _applied_template(writer, view, options)
+    guards.check_set(view, repairs=True)
+    if template == old:
+        return None
+    guards.check_strategy(view, obj)
+    new = with_spec(obj, template=template)
+    if not options.committed:
+        # A commit before the partition is raised would update all pods unverified.
+        how = "add --committed, and commit these fields when this command asks you to, not before"
+        guards.check_committed(view, obj, new["spec"], how)
+    notes = (*guards.check_versions(obj, new, options.ignore_problem), *guards.notes_on_owner(obj))
+    return _Start(partial(machine.begin, template=template, down=view.down), members, old, template, notes)
+
+
+def _applied_template(writer: ClusterWriter, view: SetView, options: RolloutOptions) -> _Start | None:
+    """Check a rollout of the template that another client has applied. None if all pods have it. Raises RefusedError."""
+    assert view.obj is not None
+    down = _broken(view, view.outdated)
+    guards.check_pods_can_go(view, down)
+    if not view.outdated and view.record is None:
+        return None
+    revisions = Revisions.read(writer, view)
+    notes = revisions.check((view.pods[i] for i in view.outdated), revisions.newest, options.ignore_problem)
+    if view.record is not None:
+        old = change_of(view).old
+        begin = partial(machine.retarget, down=down)
+        notes.append(f"this replaces the rollout in progress ({machine.describe(view)})")
+    else:
+        lowest = view.outdated[0]
+        old = revisions.of_pod(view.pods[lowest]) if is_on_delete(view.obj) else revisions.after_deletion(lowest)
+        begin = partial(machine.begin_applied, old=old, down=down)
+        notes += _notes_on_applied(view.obj)
+    updated = len(view.members) - len(view.outdated)
+    return _Start(
+        begin, view.outdated, old, revisions.newest, notes, by_partition=not is_on_delete(view.obj), updated=updated
+    )
+
+
+def _notes_on_applied(obj: Obj) -> Iterator[str]:
+    if is_on_delete(obj):
+        yield "the template is already applied, so pods are only deleted. An abort stops that, and rolls no pod back"
+        return
+    yield f"the pods below partition {partition_of(obj)} are updated too. It is restored at the end, for the next upgrade"
+    if owner := owner_of_object(obj):
+        yield (
+            f"if {owner.name} resets the partition meanwhile, a pod may return with the old template and be restarted "
+            "again: suspend its sync until the end, or use updateStrategy OnDelete"
+        )
+
+
+def _restart(writer: ClusterWriter, view: SetView, options: RolloutOptions) -> _Start | None:
+    """Check a restart of all pods. None if there are none. Raises RefusedError."""
+    members = list(view.members)
+    down = _broken(view, members)
+    guards.check_pods_can_go(view, down)
+    if not members:
+        return None
+    revisions = Revisions.read(writer, view)
+    old = revisions.newest
+    notes = []
+    for ordinal, name in view.members.items():
+        pod = view.pods[ordinal]
+        successor = revisions.after_deletion(ordinal)
+        if revisions.of_pod(pod) != successor:
+            old = revisions.of_pod(pod)
+            notes.append(f"{name} is not only restarted: it comes back with {machine.difference(old, successor)}")
+            notes += revisions.check([pod], successor, options.ignore_problem)
+        elif ordinal in view.outdated:
+            notes.append(f"{name} keeps its older template, as it is below the partition")
+    begin = partial(machine.begin_applied, old=old, down=down, restart=True)
+    return _Start(begin, members, old, revisions.newest, list(dict.fromkeys(notes)), by_partition=False)
+
+
+def _broken(view: SetView, members: Sequence[int]) -> list[int]:
+    """Return those that crash or cannot start, or that found no node with an older template."""
+    return [i for i in members if i in view.down or (i in view.outdated and not node_of(view.pods[i]))]
+
+
+def _is_overtaken(view: SetView) -> bool:
+    """Whether the change in progress is a rollout that holds back a template of another client."""
+    if view.record is None or kind_of(view.record) != machine.MACHINE.kind:
+        return False
+    change = change_of(view)
+    return not change.only_deletes and machine.has_foreign_template(view, change)
+
+
 def _act(change: LiveChange, verb: str, judge: Judge, options: RolloutOptions) -> int:
     """Carry out `status`, `pause`, ... on the rollout that is in progress."""
-    view, fields = change.view, options.plan_fields()
+    view = change.view
     if view.record is None and (other := open_rollout(view)):
         text = f"{view.ref.argument} is not fully updated ({other}), but no rollout by quorate is in progress"
         diagnose = {"see what it waits for": quorate("diagnose", view.ref.argument, n=view.namespace)}
-        return change.end("refused", text, (), diagnose)
+        take_over = {"update the remaining pods": quorate("rollout", view.ref.argument, n=view.namespace)}
+        return change.end("refused", text, (), take_over if view.outdated and not view.is_rolling else diagnose)
     if (exit_code := change.unless_in_progress()) is not None:
         return exit_code
     if verb == "status":
@@ -138,13 +264,40 @@ def _act(change: LiveChange, verb: str, judge: Judge, options: RolloutOptions) -
         return change.end(
             "paused", f"{view.ref.argument} is paused: {machine.describe(view)}", (), change.next_commands
         )
-    plan, old = change_of(view).settings, change_of(view).old
-    first = change.ask_first(options, Recorded(plan.queries, plan.switchover, old))
-    fields |= first.fields
-    begin = partial(machine.abort if verb == "abort" else machine.promote, **fields)
-    notes = machine.notes_on_abort(view) if verb == "abort" or is_aborted else ()
-    if is_aborted and verb != "abort":
+    try:
+        return _continue(change, verb, judge, options)
+    except RefusedError as error:
+        return change.end("refused", str(error), (), {"resume": change.next_commands["resume"]})
+
+
+def _check_abort(writer: ClusterWriter, view: SetView, ignored: Sequence[str]) -> tuple[str, ...]:
+    """Return the notes for the plan of an abort. Raises RefusedError."""
+    recorded = change_of(view)
+    if recorded.aborting:  # It was accepted then.
+        ignored = [UNSUPPORTED_VERSION]
+    if not _is_overtaken(view) or recorded.applied or recorded.strategy.get("type") == "OnDelete":
+        return machine.check_abort(view, ignored)
+    revisions = Revisions.read(writer, view)
+    take_over = quorate("rollout", view.ref.argument, n=view.namespace)
+    return (
+        *revisions.check((view.pods[i] for i in view.outdated), revisions.newest, ignored),
+        f"Kubernetes will restart the pods without asking the members. To verify each pod, run instead: {take_over}",
+    )
+
+
+def _continue(change: LiveChange, verb: str, judge: Judge, options: RolloutOptions) -> int:
+    """Resume or abort the rollout in progress. Returns the exit code. Raises RefusedError."""
+    view = change.view
+    recorded = change_of(view)
+    goes_back = verb == "abort" or recorded.aborting
+    notes = _check_abort(change.writer, view, options.ignore_problem) if goes_back else ()
+    if recorded.aborting and verb != "abort":
         notes = ("the rollout was aborted: this continues the rollback", *notes)
+    first = FirstAnswers()
+    if not goes_back or machine.restores_pods(view, recorded):
+        plan = recorded.settings
+        first = change.ask_first(options, Recorded(plan.queries, plan.switchover, recorded.old))
+    begin = partial(machine.abort if verb == "abort" else machine.promote, **options.plan_fields(), **first.fields)
     return change.start(
         begin,
         (*notes, *first.notes_for(dry_run=options.dry_run)),

@@ -15,7 +15,6 @@ from quorate.engine import record
 from quorate.engine.first_answers import Recorded
 from quorate.engine.gate import Gate
 from quorate.engine.group_view import GroupView
-from quorate.engine.runner import MANAGER
 from quorate.engine.steps import (
     Ask,
     Decision,
@@ -268,7 +267,6 @@ class Change:
     added          further volumes, see `with_changes`
     uid            the uid of the StatefulSet from which `manifest` was taken, in this `generation`
     manifest       the StatefulSet before the change, without what the server sets
-    managers       its managedFields, which the new StatefulSet gets back
     replacements   how often the StatefulSet has been replaced
     replacing      whether the StatefulSet is about to be deleted, so that it has to be created again
     aborting       whether the user wants the old fields back
@@ -285,7 +283,6 @@ class Change:
     uid: str
     generation: int
     manifest: Obj
-    managers: list[Obj]
     replacements: int = 0
     replacing: bool = False
     aborting: bool = False
@@ -312,7 +309,7 @@ def begin(
 ) -> Do:
     """Return the first write. guards.py has checked the view before. `settings`: further fields of the Change."""
     assert view.obj is not None
-    change = Change(sizes, fields, "", 0, {}, [], claims_only=claims_only, added=added)
+    change = Change(sizes, fields, "", 0, {}, claims_only=claims_only, added=added)
     return record.create(view, "resize", asdict(_taken_from(view.obj, change)) | settings)
 
 
@@ -511,12 +508,6 @@ def _finish(view: SetView, obj: Obj, change: Change) -> Decision:
         return Do.patch(f"restore the update strategy and PVC retention policy of {label}", obj, {"spec": restored})
     if change.added and (behind := restarted or view.unready(ordinals(obj))):
         return Wait(until_all(behind, "updated and ready"), 10 * MINUTE)
-    managers = meta.get("managedFields")
-    if managers and change.managers and any(m["manager"] == MANAGER for m in managers):
-        kept = [m for m in managers if m.get("subresource")]
-        return Do.patch(
-            f"restore the managedFields of {label}", obj, {"metadata": {"managedFields": [*change.managers, *kept]}}
-        )
     return record.delete(view, _result(view, change))
 
 
@@ -595,13 +586,11 @@ def _taken_from(obj: Obj, change: Change) -> Change:
         if change.added:
             spec["template"] = without_mounts(spec["template"], [v["name"] for v in change.added])
         manifest = {**manifest, "spec": {**spec, **{f: first[f] for f in WRITTEN if f in first}}}
-    managers = [m for m in meta.get("managedFields") or () if not m.get("subresource") and m["manager"] != MANAGER]
     return replace(
         change,
         uid=meta["uid"],
         generation=meta["generation"],
         manifest=manifest,
-        managers=change.managers or managers,
         replacements=change.replacements + bool(change.uid and change.uid != meta["uid"]),
     )
 

@@ -1,23 +1,38 @@
 """Roll out a new pod template to a StatefulSet one pod at a time, and verify each pod before the next.
 
-The partition is raised before the template changes, so the controller restarts no pod on its own.
+The partition is raised before the template changes, so the controller restarts no pod on its own. A restart, and a
+template that another client has applied under OnDelete, need no write to the StatefulSet: the pods are only deleted.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import asdict, dataclass, replace
+from dataclasses import asdict, dataclass, field, replace
 from functools import partial
 from typing import Any
 
 from quorate.change.crashes import crash_of
 from quorate.change.leadership import NO_LEADER, goes_last
+from quorate.change.revisions import has_started
 from quorate.engine import record
-from quorate.engine.gate import Gate, until_budget_allows
+from quorate.engine.gate import UNSUPPORTED_VERSION, Gate, until_budget_allows
 from quorate.engine.group_view import GroupView
-from quorate.engine.steps import Act, Ask, Check, Decision, Do, Done, Machine, Stop, SwitchOver, Wait, until_all
+from quorate.engine.steps import (
+    Act,
+    Ask,
+    Check,
+    Decision,
+    Do,
+    Done,
+    Machine,
+    RefusedError,
+    Stop,
+    SwitchOver,
+    Wait,
+    until_all,
+)
 from quorate.engine.view import SetView, revision_of, why_down
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, SECOND
-from quorate.kube.objects import status_of, uid_of, with_spec
+from quorate.kube.objects import name_of, status_of, uid_of, with_spec
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.stateful_sets import (
     FROZEN,
@@ -29,8 +44,9 @@ from quorate.kube.stateful_sets import (
     pod_name,
 )
 from quorate.kube.times import human_duration
+from quorate.model.command import quorate
 from quorate.model.fix import Patch
-from quorate.model.upgrades.versions import version_steps
+from quorate.model.upgrades.versions import VersionStep, version_steps
 from quorate.model.wording import verb
 from quorate.model.workload import Workload
 
@@ -77,6 +93,10 @@ class Change:
     aborting   whether the user wants the old template back
     reached    the ordinals whose turn has come, recorded whenever a leader is skipped: the partition cannot express that
     down       the ordinals of the pods that were down before. An abort does not expect the old template to repair them
+    applied    whether another client has applied the template, which is then never written
+    restart    whether the pods are replaced whatever their revision
+    target     the name of the new revision, if it existed before: pods may then have several older ones
+    pods       with `applied`, the uids of the pods to replace, by name
     """
 
     old: Obj
@@ -88,6 +108,10 @@ class Change:
     aborting: bool = False
     reached: Sequence[int] = ()
     down: Sequence[int] = ()
+    applied: bool = False
+    restart: bool = False
+    target: str = ""
+    pods: dict[str, str] = field(default_factory=dict)
 
     @property
     def settings(self) -> Plan:
@@ -96,7 +120,22 @@ class Change:
     @property
     def kept(self) -> int:
         """The number of pods that the StatefulSet's own partition keeps at the old template."""
-        return int((self.strategy.get("rollingUpdate") or {}).get("partition") or 0)
+        return 0 if self.applied else int((self.strategy.get("rollingUpdate") or {}).get("partition") or 0)
+
+    @property
+    def only_deletes(self) -> bool:
+        """Whether the StatefulSet is not written at all."""
+        return self.restart or (self.applied and self.strategy.get("type") == "OnDelete")
+
+    def is_updated(self, pod: Obj) -> bool:
+        """Whether a pod has had its turn. In an abort: whether it has yet to go back."""
+        if self.restart:
+            return uid_of(pod) != self.pods.get(name_of(pod))
+        if self.applied and self.aborting:
+            return name_of(pod) in self.pods and revision_of(pod) == self.target
+        if self.target and not self.aborting:
+            return revision_of(pod) == self.target
+        return revision_of(pod) != self.revision
 
 
 def change_of(view: SetView) -> Change:
@@ -110,8 +149,8 @@ def change_of(view: SetView) -> Change:
 
 
 def updated_members(view: SetView, change: Change) -> list[int]:
-    """Return the ordinals of the pods that do not have the revision before the rollout."""
-    return [i for i in view.members if i in view.pods and revision_of(view.pods[i]) != change.revision]
+    """Return the ordinals of the pods that have had their turn."""
+    return [i for i in view.members if i in view.pods and change.is_updated(view.pods[i])]
 
 
 def rolling(change: Change, partition: int) -> Obj:
@@ -134,8 +173,16 @@ def patch(view: SetView, summary: str, *, strategy: Obj | None = None, template:
     return Do(summary, Patch(view.ref, body, "json"), meta["uid"], meta["resourceVersion"])
 
 
+def _has_own_strategy(obj: Obj, change: Change) -> bool:
+    return (obj["spec"].get("updateStrategy") or {}) == change.strategy
+
+
+def _is_held(obj: Obj, change: Change) -> bool:
+    return not (change.only_deletes or _has_own_strategy(obj, change))
+
+
 def finish(view: SetView, obj: Obj, change: Change, end: Done) -> Do:
-    if (obj["spec"].get("updateStrategy") or {}) != change.strategy:
+    if _is_held(obj, change):
         return patch(view, f"restore the update strategy of {view.ref.argument}", strategy=change.strategy)
     return record.delete(view, end)
 
@@ -207,6 +254,8 @@ def update_next(
     # A PDB that selects the leader by its label allows the restart only after the switchover.
     if step := step or (until_budget_allows(view, view.pods[following], gate.within) if plan.budgets else None):
         return hold(view) or step
+    if change.only_deletes:
+        return Do.delete(f"{'restart' if change.restart else 'update'} {name}", view.pods[following])
     reached = sorted({*change.reached, *updated, following})
     partition = partition_for(view.obj, change, {*updated, following})
     # With the policy OrderedReady the controller replaces no pod that is not ready.
@@ -239,6 +288,8 @@ def hold(view: SetView) -> Do | None:
     if record.kind_of(view.record) != "rollout":
         return None
     change = change_of(view)
+    if change.only_deletes:
+        return None
     if change.aborting or not change.reached or len(updated_members(view, change)) == len(ordinals(obj)):
         return None
     # The number makes these writes distinct: the same one is only sent a few times.
@@ -294,24 +345,68 @@ def go_back(view: SetView, obj: Obj, change: Change) -> Decision:
         )
     if is_unobserved(obj):
         return Wait(f"until the controller has observed the latest generation of {label}")
-    expected = [i for i in ordinals(obj) if i not in change.down]
-    recreated = [i for i in view.created_since_record if i in expected and i not in updated]
-    crashes = (crash_of(view, i) for i in recreated if view.unready([i]))
-    # A broken pod of the new revision may be the reason, so that is replaced first.
-    if not view.unready(updated) and (crash := next(filter(None, crashes), None)):
-        return crash
-    if updated:
-        return _take_back(view, obj, change, updated)
-    if unready := view.unready(expected) or [view.members[i] for i in view.away(ordinals(obj))]:
-        return Wait(until_all(unready, "ready"), plan.deadline * SECOND, view.diagnose_hint())
+    if step := _restore_pods(view, obj, change):
+        return step
     if is_new:
         if plan.committed:
             return _until_reverted(view, change)
         return patch(view, f"restore the old template of {label}", template=change.old)
     if status.get("updateRevision") != change.revision:
         return Wait(f"until {label} has its old revision")
-    notes = tuple(f"{name} is not ready, as before the rollout" for name in view.unready(ordinals(obj)))
-    return when_caught_up(view, change, recreated, finish(view, obj, change, Done(f"{label} is rolled back", notes)))
+    return _end_rollback(view, obj, change, Done(f"{label} is rolled back"))
+
+
+def _leave_applied(view: SetView, obj: Obj, change: Change) -> Decision:
+    """Return the next step of an abort that leaves the template alone. Only a partition can bring old pods back."""
+    label = view.ref.argument
+    if change.restart:
+        return record.delete(view, Done(f"the restart of {label} is aborted: {_progress(view, change)}"))
+    again = quorate("rollout", label, n=view.namespace)
+    note = f"{label} keeps the template that was applied. To undo that, apply the old one in the same way, then run: {again}"
+    if _is_held(obj, change) or not restores_pods(view, change):
+        return finish(view, obj, change, Done(f"the rollout of {label} is aborted, and no pod is rolled back", (note,)))
+    if is_unobserved(obj):
+        return Wait(f"until the controller has observed the latest generation of {label}")
+    end = Done(f"the pods below the partition of {label} are rolled back", (note,))
+    return _restore_pods(view, obj, change) or _end_rollback(view, obj, change, end)
+
+
+def restores_pods(view: SetView, change: Change) -> bool:
+    """Whether an abort would bring the updated pods back to the old template."""
+    if view.obj is None or change.only_deletes or has_foreign_template(view, change):
+        return False
+    return not change.applied or status_of(view.obj).get("currentRevision") == change.revision != change.target
+
+
+def has_foreign_template(view: SetView, change: Change) -> bool:
+    """Whether another client has changed the template during the rollout."""
+    expected = [change.new] if change.applied else [change.new, change.old]
+    return view.obj is not None and view.obj["spec"]["template"] not in expected
+
+
+def _restore_pods(view: SetView, obj: Obj, change: Change) -> Decision | None:
+    """Return the next step until all pods are ready with the old template; None if they are."""
+    updated = updated_members(view, change)
+    crashes = (crash_of(view, i) for i in _recreated(view, change) if view.unready([i]))
+    # A broken pod of the new revision may be the reason, so that is replaced first.
+    if not view.unready(updated) and (crash := next(filter(None, crashes), None)):
+        return crash
+    if updated:
+        return _take_back(view, obj, change, updated)
+    expected = [i for i in ordinals(obj) if i not in change.down]
+    if unready := view.unready(expected) or [view.members[i] for i in view.away(ordinals(obj))]:
+        return Wait(until_all(unready, "ready"), change.settings.deadline * SECOND, view.diagnose_hint())
+    return None
+
+
+def _recreated(view: SetView, change: Change) -> list[int]:
+    return [i for i in view.created_since_record if i not in change.down and not change.is_updated(view.pods[i])]
+
+
+def _end_rollback(view: SetView, obj: Obj, change: Change, end: Done) -> Decision:
+    notes = (f"{name} is not ready, as before the rollout" for name in view.unready(ordinals(obj)))
+    last = finish(view, obj, change, replace(end, notes=(*end.notes, *notes)))
+    return when_caught_up(view, change, _recreated(view, change), last)
 
 
 def _take_back(view: SetView, obj: Obj, change: Change, updated: list[int]) -> Decision:
@@ -328,7 +423,10 @@ def _take_back(view: SetView, obj: Obj, change: Change, updated: list[int]) -> D
         ordinal = min(updated, key=rank)
         name = view.members[ordinal]
         delete = Do.delete(f"delete {name} to recreate it with the old revision", view.pods[ordinal])
-        return _until_others_are_ready(view, obj, change, ordinal) or gate.before_restart(name) or delete
+        # A broken pod must be able to go back, also if it is the reason why the budget is exhausted.
+        is_counted = plan.budgets and is_ready(view.pods[ordinal])
+        budget = until_budget_allows(view, view.pods[ordinal], gate.within) if is_counted else None
+        return _until_others_are_ready(view, obj, change, ordinal) or gate.before_restart(name) or budget or delete
 
     is_settled = not view.unready(ordinals(obj))
     if plan.queries and (is_settled or view.unready(updated)) and not view.away(updated):
@@ -369,8 +467,54 @@ def begin(view: SetView, template: Obj, plan: Plan, down: Collection[int] = ()) 
     return record.create(view, "rollout", asdict(replace(change, reached=down, down=down)))
 
 
+def begin_applied(view: SetView, old: Obj, plan: Plan, down: Collection[int] = (), *, restart: bool = False) -> Do:
+    """Return the first write of a rollout of the template that the StatefulSet has already.
+
+    old       the template of the outdated pods
+    down      the broken pods, which go first
+    restart   whether all pods are replaced, and not only the outdated ones
+    """
+    assert view.obj is not None
+    status = status_of(view.obj)
+    pods = view.pods.values() if restart else [view.pods[i] for i in view.outdated]
+    change = Change(
+        old=old,
+        new=view.obj["spec"]["template"],
+        strategy=view.obj["spec"].get("updateStrategy") or {},
+        revision=status.get("currentRevision") or "",
+        plan=asdict(plan),
+        reached=sorted(down),
+        down=sorted(down),
+        applied=True,
+        restart=restart,
+        target=status.get("updateRevision") or "",
+        pods={name_of(pod): uid_of(pod) for pod in pods},
+    )
+    return record.create(view, "rollout", asdict(change))
+
+
+def retarget(view: SetView, plan: Plan, down: Collection[int] = ()) -> Do:
+    """Return the write after which the rollout in progress goes to the template that another client has applied since."""
+    assert view.obj is not None
+    change = change_of(view)
+    change = replace(
+        change,
+        new=view.obj["spec"]["template"],
+        target=status_of(view.obj).get("updateRevision") or "",
+        plan=asdict(plan),
+        reached=sorted(down),
+        aborting=False,
+    )
+    return record.update(view, "record the template that was applied", asdict(change))
+
+
 def abort(view: SetView, /, **fields: Any) -> Do:
-    """Return the write after which the same machine brings the old template back. `fields`: new values for the Plan."""
+    """Return the write after which the same machine brings the old template back. `fields`: new values for the Plan.
+
+    Raises RefusedError as `check_abort` does: the new version may have started while the user read the plan.
+    """
+    if not change_of(view).aborting:
+        check_abort(view, fields.get("ignored", ()))
     change = _planned(change_of(view), fields)
     return record.update(view, "record that the rollout is aborted", asdict(replace(change, aborting=True)))
 
@@ -391,9 +535,13 @@ def promote(view: SetView, /, **fields: Any) -> Do:
 def describe(view: SetView) -> str:
     """Return what the rollout is about: "db=postgres:17.2; 1 of 3 pods updated"."""
     change = change_of(view)
-    members = len(view.members)
-    state = "rolling back" if change.aborting else f"{len(updated_members(view, change))} of {members} pods updated"
-    return f"{difference(change.old, change.new)}; {state}"
+    subject = "a restart" if change.restart else difference(change.old, change.new)
+    return f"{subject}; {'rolling back' if change.aborting else _progress(view, change)}"
+
+
+def _progress(view: SetView, change: Change) -> str:
+    done = "restarted" if change.restart else "updated"
+    return f"{len(updated_members(view, change))} of {len(view.members)} pods {done}"
 
 
 def difference(old: Obj, new: Obj) -> str:
@@ -407,20 +555,47 @@ def difference(old: Obj, new: Obj) -> str:
     return ", ".join(images) or "a new pod template"
 
 
-def notes_on_abort(view: SetView) -> tuple[str, ...]:
-    """Return what the user has to know before pods with data roll back to an older image."""
-    change = change_of(view)
-    names = [pod_name(view.name, i) for i in updated_members(view, change)]
-    if not names or view.obj is None or not view.obj["spec"].get("volumeClaimTemplates"):
+def refused_downgrades(obj: Obj, change: Change) -> list[VersionStep]:
+    """Return the steps from the new template back to the old one that the data does not allow."""
+    back = version_steps(*(Workload(with_spec(obj, template=one)) for one in (change.new, change.old)))
+    return [step for step in back if step.verdict == "unsupported"]
+
+
+def check_abort(view: SetView, ignored: Collection[str] = ()) -> tuple[str, ...]:
+    """Return what the user has to know before pods with data roll back to an older image.
+
+    Raises RefusedError if the new version has run, and the old one is known to refuse its data.
+    """
+    change = replace(change_of(view), aborting=True)
+    if view.obj is None or not restores_pods(view, change):
         return ()
-    back = version_steps(*(Workload(with_spec(view.obj, template=one)) for one in (change.new, change.old)))
-    if refused := tuple(f"{', '.join(names)}: {step.reason}" for step in back if step.verdict == "unsupported"):
-        return refused
-    new = difference(change.old, change.new)
-    return (
-        f"{new} may have migrated the data of {', '.join(names)} to a format that the old version cannot read: "
-        "check the software's downgrade notes before you roll back",
-    )
+    notes = []
+    for step in refused_downgrades(view.obj, change):
+        if names := pod_names(view, _migrated(view, change, step.container)):
+            notes.append(f"{names}: {step.reason}")
+    if notes and UNSUPPORTED_VERSION not in ignored:
+        raise RefusedError(
+            *notes,
+            f"Nothing was changed. If the data is ready for the old version, add --ignore-problem {UNSUPPORTED_VERSION}",
+        )
+    old_images = [container.get("image") for container in change.old["spec"]["containers"]]
+    changed = [c["name"] for c in change.new["spec"]["containers"] if c.get("image") not in old_images]
+    names = pod_names(view, sorted({i for container in changed for i in _migrated(view, change, container)}))
+    if names and not notes and view.obj["spec"].get("volumeClaimTemplates"):
+        notes.append(
+            f"{difference(change.old, change.new)} may have migrated the data of {names} to a format that the old "
+            "version cannot read: check the software's downgrade notes before you roll back"
+        )
+    return tuple(notes)
+
+
+def _migrated(view: SetView, change: Change, container: str) -> list[int]:
+    """Return the pods on whose volumes a container of the new template may have run."""
+    updated = updated_members(view, change)
+    present = {uid_of(pod) for pod in view.pods.values()}
+    if not present.issuperset(change.judged):  # A verified pod was lost, and its successor may not have started yet.
+        return sorted({*updated, *view.away(view.members)})
+    return [i for i in updated if has_started(view.pods[i], container)]
 
 
 def decide(view: SetView) -> Decision:
@@ -434,8 +609,8 @@ def decide(view: SetView) -> Decision:
             return record.delete(view, Done(f"{deleted}; the record of its rollout is removed"))
         return Stop(f"{deleted}; abort to remove the record of its rollout")
     if change.aborting:
-        return go_back(view, obj, change)
-    return _go_on(view, obj, change)
+        return _leave_applied(view, obj, change) if change.applied else go_back(view, obj, change)
+    return _go_on_deleting(view, obj, change) if change.only_deletes else _go_on(view, obj, change)
 
 
 def _without_record(view: SetView) -> Decision:
@@ -444,11 +619,19 @@ def _without_record(view: SetView) -> Decision:
     change, spec = change_of(replace(view, record=view.former)), view.obj["spec"]
     updated = set(updated_members(view, change))
     if change.aborting:
-        is_complete = spec["template"] != change.new and not updated
+        is_complete = change.only_deletes or ((change.applied or spec["template"] != change.new) and not updated)
     else:
         is_complete = spec["template"] == change.new and updated >= set(ordinals(view.obj)[change.kept :])
-    is_held = (spec.get("updateStrategy") or {}) != change.strategy
-    return record.after_removal(view, is_held=is_held, is_complete=is_complete)
+    return record.after_removal(view, is_held=_is_held(view.obj, change), is_complete=is_complete)
+
+
+def _go_on_deleting(view: SetView, obj: Obj, change: Change) -> Decision:
+    if has_foreign_template(view, change) or not _has_own_strategy(obj, change):
+        return Stop(
+            f"another client changed the pod template or the update strategy of {view.ref.argument}: abort, which "
+            "restarts no pod, and start again"
+        )
+    return _advance(view, obj, change, {*updated_members(view, change), *view.away(view.members)})
 
 
 def _go_on(view: SetView, obj: Obj, change: Change) -> Decision:
@@ -466,13 +649,18 @@ def _go_on(view: SetView, obj: Obj, change: Change) -> Decision:
         return replace(patch(view, summary, strategy=rolling(change, partition)), urgent=True)
     if returning := let_return(view, obj, change, partition):
         return returning
-    new = updated.union(members[partition:])
+    return _advance(view, obj, change, updated.union(members[partition:]))
+
+
+def _advance(view: SetView, obj: Obj, change: Change, new: set[int]) -> Decision:
+    """Verify the pods whose turn has come, which are `new`, and then go to the next one."""
+    members = ordinals(obj)
     old = [i for i in members[change.kept :] if i not in new]
     if step := _judge(view, obj, change, sorted(new, reverse=True), is_last=not old):
         return hold(view) or step
     if not old:
-        end = Done(f"{view.ref.argument} has {difference(change.old, change.new)}", _kept(view, change, members))
-        return finish(view, obj, change, end)
+        result = "is restarted" if change.restart else f"has {difference(change.old, change.new)}"
+        return finish(view, obj, change, Done(f"{view.ref.argument} {result}", _kept(view, change, members)))
     # These do not wait for their turn: a pod that was down at the start, and one that was lost after its update and came back
     # old, which may not be able to read its data.
     fallen = [i for i in old if i in change.reached and i in view.pods and not is_ready(view.pods[i])]
@@ -488,8 +676,9 @@ def _give_template(view: SetView, obj: Obj, change: Change) -> Decision:
     """Return the next step while the StatefulSet does not have the new template."""
     label, partition, frozen = view.ref.argument, partition_of(obj), rolling(change, FROZEN)
     committed = change.settings.committed
-    if obj["spec"]["template"] != change.old:
-        return Stop(f"another client changed the pod template of {label}; abort to let that template roll out")
+    if has_foreign_template(view, change):
+        take_over = quorate("rollout", label, n=view.namespace)
+        return Stop(f"another client changed the pod template of {label}. To roll that one out instead: {take_over}")
     if committed and partition == FROZEN:
         return until_committed(view, "new", change.new, "commit the change")
     if committed:
@@ -536,11 +725,13 @@ def _judge(
 def _not_yet_good(view: SetView, change: Change, ordinal: int, min_ready: int, *, is_fresh: bool) -> Wait | Stop | None:
     """Return what a released pod still has to pass; None if it has been ready for `min_ready` seconds with the new revision."""
     pod = view.pods.get(ordinal)
-    is_new = pod is not None and revision_of(pod) != change.revision
+    is_new = pod is not None and change.is_updated(pod)
     if is_new and (is_fresh or view.unready([ordinal])) and (crash := crash_of(view, ordinal)):
         return crash
     if not is_new or view.unready([ordinal]):
-        until = f"until {pod_name(view.name, ordinal)} is ready with the new revision"
+        until = (
+            f"until {pod_name(view.name, ordinal)} is ready {'again' if change.restart else 'with the new revision'}"
+        )
         detail = why_down(pod) if pod and is_new else ""
         return Wait(until, change.settings.deadline * SECOND, view.diagnose_hint(ordinal), detail=detail)
     return min_ready_wait(view, change, ordinal, min_ready)
@@ -552,7 +743,7 @@ def _before_next(view: SetView, obj: Obj, change: Change, new: set[int], fallen:
     available = min_ready_seconds(obj)
     if 0 <= plan.stop_at <= len(new):
         reason = f"paused: {len(new)} of {len(members)} pods {verb(new, 'has')} the new revision"
-        return Stop(reason, wanted=True)
+        return Stop(f"paused: {_progress(view, change)}" if change.restart else reason, wanted=True)
     others = [i for i in members if i not in fallen]
     if unready := view.unready(others) or [pod_name(view.name, i) for i in view.away(fallen)]:
         within = (plan.deadline + available) * SECOND

@@ -24,8 +24,12 @@ Examples:
   quorate rollout sts/db --template db.yaml --canary
   quorate rollout sts/db --image postgres:17.2 \\
       --check-command 'kubectl exec $POD -- pg_isready'
+  quorate rollout sts/db       # after helm upgrade, with OnDelete
+  quorate rollout restart sts/db
   quorate rollout status sts/db
   quorate rollout abort sts/db
+
+Without --image and --template, the pods get the template that is already applied, and that OnDelete or a partition holds back.
 
 The rollout is simulated first, and nothing is changed until you confirm the plan. With manifests or a dump as input, it is only
 simulated. The members are queried as by quorate status: each must catch up before the next is restarted, and the leader is
@@ -33,8 +37,19 @@ switched over before its turn.
 
 {EXIT_CODES}
 """
+RESTART_EPILOG = f"""\
+Examples:
+  quorate rollout restart sts/db
+  quorate rollout restart sts/db --canary
+
+Each pod is deleted when the members and its PodDisruptionBudgets allow it. The StatefulSet is not changed, so Helm, Argo CD
+and Flux see no drift. Use status, pause, resume and abort as for any rollout.
+
+{EXIT_CODES}
+"""
 UNDO = "use quorate rollout abort to roll back a rollout in progress; after it has finished, roll out the old image or template"
 pace_options = combined(
+    flag("--ignore-pdbs", help="Restart pods even if a PodDisruptionBudget forbids it."),
     option("--min-ready", "min_ready", type=DURATION, help="How long an updated pod must stay ready; by default 30s."),
     option("--timeout", "deadline", type=DURATION, help="How long to wait for each pod; by default 10m."),
     option("--leader", metavar="POD", help="Update this pod last; by default it is detected. none: ordinal order."),
@@ -45,7 +60,6 @@ update_options = combined(
     option("--check-command", default="", help="Shell command that must succeed for each updated $POD in $NAMESPACE."),
     repeatable("--check-query", metavar="PROMQL", help="Condition that must hold for each updated $POD (repeatable)."),
     prometheus_option("for --check-query"),
-    flag("--ignore-pdbs", help="Restart pods even if a PodDisruptionBudget forbids it."),
     pace_options,
 )
 
@@ -68,8 +82,20 @@ def rollout(given: Input, **options: Any) -> int:
             "-f and PATH are manifests to simulate instead of the cluster. To roll out the pod template of a file, use "
             f"--template {' '.join(given.paths[:1])}",
         )
-        refuse_if(True, "nothing to roll out: pass --image CONTAINER=IMAGE or --template FILE")
+        refuse_if(options["committed"], "--committed needs --image or --template. After the sync, leave it out")
     return _run("", given, **options)
+
+
+@rollout.command(epilog=RESTART_EPILOG)
+@flag("--canary", help="Pause after the first pod, until you promote.")
+@update_options
+@silence_options
+@ignore_simulation
+@kubernetes_option
+@change_options()
+def restart(**options: Any) -> int:
+    """Restart all pods one at a time, the leader last."""
+    return _run("restart", **options)
 
 
 @rollout.command(epilog=example("rollout", "status"))
@@ -111,7 +137,7 @@ def promote(**options: Any) -> int:
 @silence_options
 @change_options()
 def abort(**options: Any) -> int:
-    """Roll the updated pods back to the old template."""
+    """Roll the updated pods back if their data allows it, or end a restart."""
     return _run("abort", **options)
 
 

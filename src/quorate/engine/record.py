@@ -9,19 +9,23 @@ from dataclasses import replace
 from functools import cache
 from typing import TypeVar, cast, get_origin, get_type_hints
 
+import msgspec
 import orjson
 
+from quorate.engine.ownership import hand_back, managers_of
 from quorate.engine.steps import Do, Done, Stop
 from quorate.engine.view import SetView, record_ref
 from quorate.errors import QuorateError
 from quorate.kube import Obj
-from quorate.kube.objects import labels_of, name_of, uid_of
-from quorate.kube.stateful_sets import RECORD_LABEL
+from quorate.kube.objects import field_at, is_terminating, labels_of, name_of, uid_of
+from quorate.kube.stateful_sets import RECORD_LABEL, split_claim_name
 from quorate.model.command import get
-from quorate.model.fix import Create
+from quorate.model.fix import Create, ObjectRef
 
 C = TypeVar("C")
 FIELD = "change.json"
+MANAGERS = "managers.json"
+"""The key with the managedFields that the StatefulSet and its PVCs had before the change, by "kind/name"."""
 
 
 class DamagedRecordError(QuorateError):
@@ -107,7 +111,9 @@ def create(view: SetView, kind: str, content: Obj) -> Do:
         "namespace": ref.namespace,
         "labels": {"app.kubernetes.io/managed-by": "quorate", RECORD_LABEL: kind},
     }
-    obj = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta, "data": {FIELD: _text(content)}}
+    managers = {ObjectRef.of(one).argument: managers_of(one) for one in _changed_objects(view)}
+    data = {FIELD: _text(content), MANAGERS: _text(_managers(view.former) if view.former else managers)}
+    obj = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta, "data": data}
     return Do(f"record the {kind} in {ref.argument}", Create(ref, obj))
 
 
@@ -118,9 +124,29 @@ def update(view: SetView, summary: str, content: Obj) -> Do:
 
 
 def delete(view: SetView, end: Done) -> Do:
-    """Return the last write of a change, with its result."""
+    """Return the next of the last writes of a change: the field managers are restored, then the record goes with the result.
+
+    Until then Quorate owns what it has written, so that a server-side apply cannot undo it in the middle of the change.
+    """
     assert view.record is not None
+    managers = _managers(view.record)
+    for obj in _changed_objects(view):
+        before = managers.get(ObjectRef.of(obj).argument)
+        if before is not None and (write := hand_back(obj, before)):
+            return write
     return Do.delete(f"remove {record_ref(view.namespace, view.name).argument}", view.record, end=end)
+
+
+def _changed_objects(view: SetView) -> list[Obj]:
+    claims = [claim for name, claim in view.claims.items() if split_claim_name(name)[0].endswith(f"-{view.name}")]
+    return [obj for obj in (*claims, view.obj) if obj is not None and not is_terminating(obj)]
+
+
+def _managers(record: Obj) -> dict[str, list[Obj]]:
+    try:
+        return msgspec.json.decode(field_at(record, "data").get(MANAGERS) or "{}", type=dict[str, list[Obj]])
+    except msgspec.DecodeError:
+        raise damaged(record) from None
 
 
 def _text(content: Obj) -> str:

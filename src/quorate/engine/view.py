@@ -19,6 +19,7 @@ from quorate.kube.stateful_sets import (
     is_unobserved,
     ordinals,
     parse_pod_name,
+    partition_of,
     pod_name,
 )
 from quorate.kube.times import parse_time
@@ -93,6 +94,19 @@ class SetView:
         ]
 
     @property
+    def outdated(self) -> list[int]:
+        """The desired pods that exist and do not have the newest template."""
+        newest = status_of(self.obj or {}).get("updateRevision")
+        return [i for i in self.members if i in self.pods and revision_of(self.pods[i]) != newest]
+
+    @property
+    def is_rolling(self) -> bool:
+        """Whether the controller has yet to replace a pod on its own."""
+        if self.obj is None or is_on_delete(self.obj):
+            return False
+        return any(i in ordinals(self.obj)[partition_of(self.obj) :] for i in self.outdated)
+
+    @property
     def created_since_record(self) -> list[int]:
         """The desired pods that were created during the change."""
         began = metadata_of(self.record or {}).get("creationTimestamp") or ""
@@ -164,7 +178,7 @@ def open_rollout(view: SetView) -> str:
     if is_unobserved(view.obj):
         return "the controller has not observed its latest generation"
     if is_on_delete(view.obj):
-        old = [name for i, name in view.members.items() if i in view.pods and revision_of(view.pods[i]) != new]
+        old = [view.members[i] for i in view.outdated]
         return f"{', '.join(old)} {verb(old, 'has')} an older template" if old else ""
     return f"{current} -> {new}" if current and new and current != new else ""
 

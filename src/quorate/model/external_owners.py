@@ -17,6 +17,8 @@ from quorate.model.not_judged import shown_name
 
 SYSTEM_MANAGERS = frozenset({"kube-controller-manager", "kube-scheduler", "kubelet", "kube-apiserver"})
 """Field managers of the control plane."""
+OWN_MANAGERS = frozenset({"quorate-change", "quorate-fix", "quorate-rehearse"})
+"""The field managers with which Quorate writes."""
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 

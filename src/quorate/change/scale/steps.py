@@ -15,14 +15,13 @@ from quorate.change.rebind import Found, set_policy, volume_ref
 from quorate.engine import record
 from quorate.engine.gate import Gate
 from quorate.engine.group_view import GroupView
-from quorate.engine.runner import MANAGER
 from quorate.engine.steps import Act, Ask, Decision, Do, Done, Machine, Read, Stop, SwitchOver, Wait
 from quorate.engine.switchover import member_of, variables_of, why_not_in_sync
 from quorate.engine.view import SetView
 from quorate.kube import Obj
 from quorate.kube.claims import annotation, volume_name
 from quorate.kube.clock import HOUR, MINUTE
-from quorate.kube.objects import field_at, is_terminating, name_of, without
+from quorate.kube.objects import is_terminating, name_of
 from quorate.kube.stateful_sets import ordinals, pod_name, template_names
 from quorate.model.claim_usage import KEPT
 from quorate.model.command import describe, quorate
@@ -107,7 +106,7 @@ def decide(view: SetView) -> Decision:
             return record.delete(view, Done(f"{foreign}: it is left so", (f"check its members: {_status(view)}",)))
         return Stop(f"{foreign}: set its replicas back to {change.size}, then resume")
     if not change.step and (change.aborting or change.size == change.replicas):
-        return _disown(obj) or record.delete(view, _result(view, change))
+        return record.delete(view, _result(view, change))
 
     def ask(found: Found) -> Ask:
         def then(group: GroupView) -> Step:
@@ -133,18 +132,6 @@ def _claims(view: SetView, ordinal: int) -> list[Obj]:
 
 def _status(view: SetView) -> str:
     return str(quorate("status", view.ref.argument, n=view.namespace))
-
-
-def _disown(obj: Obj) -> Do | None:
-    """Return the write after which `replicas` has no manager: server-side apply, as Helm 4 uses, would conflict with ours."""
-    entries = obj["metadata"].get("managedFields") or []
-    for own in (e for e in entries if e["manager"] == MANAGER and "f:replicas" in field_at(e, "fieldsV1", "f:spec")):
-        spec = without(own["fieldsV1"]["f:spec"], "f:replicas")
-        fields = without(own["fieldsV1"], "f:spec") | ({"f:spec": spec} if spec else {})
-        kept = [e for e in entries if e is not own] + [{**own, "fieldsV1": fields}] * bool(fields)
-        # The server ignores an empty list.
-        return Do.patch("release the field replicas", obj, {"metadata": {"managedFields": kept or [{}]}}, is_minor=True)
-    return None
 
 
 def _result(view: SetView, change: Change) -> Done:
