@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Literal, TypedDict, Unpack, get_args
+from typing import TYPE_CHECKING, Any, Literal, TypedDict, Unpack, cast, get_args
 
 import orjson
 
@@ -83,7 +83,7 @@ class Result:
 
     def to_dict(self) -> dict[str, Any]:
         """Return the report as `-o json` prints it. `quorate --schema` describes it."""
-        return orjson.loads(self.render("json"))
+        return cast("dict[str, Any]", orjson.loads(self.render("json")))
 
     def __getstate__(self) -> dict[str, Any]:
         # The renderers are closures over all that was read.

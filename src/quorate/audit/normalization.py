@@ -10,7 +10,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import lru_cache
 from string import ascii_lowercase
-from typing import Any
+from typing import Any, cast
 
 import orjson
 
@@ -233,7 +233,7 @@ def _reduced(objects: Sequence[Obj], patterns: Sequence[str]) -> list[Obj]:
             obj = _with_blank_values(obj, blank)
         reduced.append(obj if has_volumes else _with_small_claims(obj))
     reduced.sort(key=lambda obj: obj["kind"] == BUDGET)
-    return orjson.loads(orjson.dumps(_with_plain_requests(reduced), option=orjson.OPT_SORT_KEYS))
+    return cast("list[Obj]", orjson.loads(orjson.dumps(_with_plain_requests(reduced), option=orjson.OPT_SORT_KEYS)))
 
 
 def _groups(pattern: str, text: str) -> tuple[str, ...] | None:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 from itertools import groupby
 from math import ceil
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 import msgspec
 import orjson
@@ -338,7 +338,7 @@ class CachingSimulator(WorldSimulator):
         result, problem = self._results[key] = known
         if problem:
             raise RehearsalError(problem)
-        return result
+        return cast(T, result)
 
 
 def _outcome(drill: Drill, trial: Trial) -> Outcome:

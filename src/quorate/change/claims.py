@@ -26,20 +26,11 @@ from quorate.kube.claims import (
 )
 from quorate.kube.clock import HOUR, MINUTE, Duration, Instant
 from quorate.kube.indexer import key_of
-from quorate.kube.objects import field_at, labels_of, name_of, namespace_of, uid_of
+from quorate.kube.objects import field_at, labels_of, name_of, namespace_of, status_of, uid_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.stateful_sets import CLAIMS, PODS, RECORD_LABEL
 from quorate.kube.times import optional_time_text, time_text
-from quorate.kube.volume_snapshots import (
-    CLASSES,
-    GROUP,
-    KIND,
-    SNAPSHOTS,
-    bound_content,
-    is_default,
-    is_ready,
-    status_of,
-)
+from quorate.kube.volume_snapshots import CLASSES, GROUP, KIND, SNAPSHOTS, bound_content, is_default, is_ready
 from quorate.model.claim_usage import DELETE_AFTER, DELETED, EVENTS, KEPT, VELERO, VOLUMES, WORKLOADS, Claim, claims_of
 from quorate.model.command import NO_CLUSTER, KubeconfigOptions, describe, kubectl, quorate
 from quorate.model.events import instant

@@ -9,9 +9,9 @@ from quorate.kube import quantity
 from quorate.kube.claims import annotation, capacity, reclaim_policy, storage_class_name
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
-from quorate.kube.objects import name_of
+from quorate.kube.objects import name_of, status_of
 from quorate.kube.times import human_duration, optional_time_text, parse_time
-from quorate.kube.volume_snapshots import SNAPSHOTS, status_of
+from quorate.kube.volume_snapshots import SNAPSHOTS
 from quorate.model.claim_usage import KEPT, WORKLOADS, Claim, claims_of, released_volumes
 from quorate.model.command import quorate
 from quorate.model.evidence import Evidence

@@ -29,13 +29,13 @@ from quorate.engine.view import CONFIG_MAPS, SetView
 from quorate.kube import Obj
 from quorate.kube.claims import default_class, requested_storage, volume_mode, volume_name, waits_for_consumer
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
-from quorate.kube.objects import field_at, labels_of, name_of
+from quorate.kube.objects import field_at, labels_of, name_of, status_of
 from quorate.kube.pod import condition, config_references, container_statuses, is_terminating
 from quorate.kube.pod import is_ready as is_pod_ready
 from quorate.kube.quantity import compare, value
 from quorate.kube.stateful_sets import CLAIMS, PODS, claim_name
 from quorate.kube.times import parse_time
-from quorate.kube.volume_snapshots import CONTENTS, GROUP, KIND, SNAPSHOTS, is_ready, status_of
+from quorate.kube.volume_snapshots import CONTENTS, GROUP, KIND, SNAPSHOTS, is_ready
 from quorate.model.fix import Create, ObjectRef
 from quorate.monitoring.restore_tests import restore_namespace
 from quorate.sources.cluster.writer import ClusterWriter

@@ -16,11 +16,11 @@ from quorate.kube import Obj, cron
 from quorate.kube import volume_snapshots as snapshots
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import DAY, HOUR, Duration, Instant
-from quorate.kube.objects import annotations_of, labels_of, metadata_of, name_of, spec_of
+from quorate.kube.objects import annotations_of, labels_of, metadata_of, name_of, spec_of, status_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches
 from quorate.kube.times import human_duration
-from quorate.kube.volume_snapshots import SNAPSHOTS, is_ready, source_claim, status_of
+from quorate.kube.volume_snapshots import SNAPSHOTS, is_ready, source_claim
 from quorate.model.backups import BACKUPS, SCHEDULES, TOOLS, backup_settings, includes_claims, started_at, taken_at
 from quorate.model.command import Command, describe, grep, kubectl, quorate
 from quorate.model.events import created_at, instant

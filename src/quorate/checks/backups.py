@@ -24,11 +24,11 @@ from quorate.checks.storage.simulations import plain_claim
 from quorate.checks.trial import Trial
 from quorate.kube import Obj
 from quorate.kube.clock import DAY, MINUTE, SECOND, Duration
-from quorate.kube.objects import annotations_of, name_of
+from quorate.kube.objects import annotations_of, name_of, status_of
 from quorate.kube.selectors import matches
 from quorate.kube.times import human_duration
 from quorate.kube.volume_snapshots import CLASSES as SNAPSHOT_CLASSES
-from quorate.kube.volume_snapshots import DEFAULT_CLASS, GROUP, KIND, SNAPSHOTS, is_ready, status_of
+from quorate.kube.volume_snapshots import DEFAULT_CLASS, GROUP, KIND, SNAPSHOTS, is_ready
 from quorate.model.backups import SCHEDULES
 from quorate.model.command import Command, command, quorate
 from quorate.model.events import instant

@@ -69,7 +69,7 @@ class AuditedWorkload(Workload):
 
     @property
     def spec(self) -> Obj:
-        return self.obj["spec"]
+        return cast(Obj, self.obj["spec"])
 
     @property
     def service_name(self) -> str:

@@ -26,10 +26,11 @@ from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import is_ready
 from quorate.kube.times import duration_text
 from quorate.kube.versions import Kubernetes
-from quorate.model.application import Application, Member
+from quorate.model.application import Application
 from quorate.model.finding import Proof, Severity, Simulated, mildest, refuted
 from quorate.model.fix import Edit, ObjectRef, apply_actions, edit, edit_pod_spec
 from quorate.model.manifests import Manifest
+from quorate.model.replication import Member
 from quorate.model.workload import (
     NO_GOALS,
     RESOURCES,

@@ -5,17 +5,21 @@ from collections.abc import Callable
 from contextlib import nullcontext
 from dataclasses import fields
 from functools import partial, wraps
-from typing import Any
+from typing import Any, overload
 
 import click
 
 from quorate.cli.options import complete_target, contexts, listed, object_names, software_option
-from quorate.cli.parsing import PATH, argument, combined, flag, option, repeatable, section
+from quorate.cli.parsing import PATH, Decorator, argument, combined, flag, option, repeatable, section
 from quorate.errors import QuorateError, UsageError
 from quorate.inputs.given import Input
 from quorate.model.command import naming_cluster
 
 
+@overload
+def input_options(function: Callable[..., Any], /) -> Callable[..., Any]: ...
+@overload
+def input_options(*, prefer_paths: bool) -> Decorator: ...
 def input_options(function: Callable[..., Any] | None = None, /, *, prefer_paths: bool = False) -> Any:
     """All options that say what to read, as `given`. It also gets --kubernetes-version, --prometheus and --alertmanager.
 

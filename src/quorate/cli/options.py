@@ -63,7 +63,7 @@ def listed(typed: Typed, resource: str, *, in_context: bool = False) -> Sequence
     """Return the objects of a resource in the cluster or dump: of the namespace of -n, else of all or `in_context`."""
     namespace = typed.get("namespace") or None
     if typed.get("dump"):
-        from quorate.model.evidence import resource_of
+        from quorate.kube.api_resources import resource_of
         from quorate.sources.dump.reader import Dump
 
         found = (obj for obj in Dump(typed["dump"]).objects if resource_of(obj) == resource)
@@ -152,7 +152,8 @@ def report_option(function: Callable[..., Any]) -> Callable[..., Any]:
 def _check_report(file: Path, parameters: Iterable[Any]) -> None:
     """Raise UsageError if its format is unknown, if it cannot be written, or if it would replace an input."""
     from quorate.report.formats import SUFFIXES
-    from quorate.sources.manifests.reader import ManifestError, read_manifests
+    from quorate.sources.manifests.documents import ManifestError
+    from quorate.sources.manifests.reader import read_manifests
     from quorate.system.files import OutputFile
 
     values = (one for value in parameters for one in (value if isinstance(value, tuple) else (value,)))

@@ -235,7 +235,7 @@ def gathered(name: str, kind: type) -> Decorator:
     return decorate
 
 
-class OneOf(click.ParamType):
+class OneOf(click.ParamType[str, str]):
     """One of some words. `what` names them in the error."""
 
     def __init__(self, what: str, *words: str) -> None:
@@ -250,7 +250,7 @@ class OneOf(click.ParamType):
         return [CompletionItem(word) for word in self.words if word.startswith(incomplete)]
 
 
-class Parsed(click.ParamType):
+class Parsed(click.ParamType[Any, str]):
     """What `parse` makes of a text. The message of its ValueError follows the option and, if `quotes`, the text."""
 
     def __init__(self, name: str, parse: Callable[[str], Any], *, quotes: bool = True) -> None:

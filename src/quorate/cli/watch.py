@@ -45,7 +45,7 @@ def _retention(text: str) -> int:
 
     if not HOUR <= (duration := DURATION.parse(text)) <= 90 * 24 * HOUR:
         raise ValueError(f"between 1h and 90d, not {text}")
-    return duration
+    return int(duration)
 
 
 @command(EPILOG)

@@ -320,7 +320,7 @@ class DrillRunner:
             self.world.run_for((self.workload_object()["spec"].get("minReadySeconds") or 0) * SECOND)
 
     def is_scaled(self) -> bool:
-        return len(self.application.all_pods(self.workload)) == self.workload_object()["spec"]["replicas"]
+        return bool(len(self.application.all_pods(self.workload)) == self.workload_object()["spec"]["replicas"])
 
     def _is_observed(self) -> bool:
         obj = self.workload_object()

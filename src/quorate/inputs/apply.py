@@ -11,7 +11,7 @@ from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import SECOND
 from quorate.simulator.apiserver.negotiate import Body
 from quorate.simulator.world import World
-from quorate.sources.manifests.reader import ManifestError, manifests_in
+from quorate.sources.manifests.documents import ManifestError, manifests_in
 from quorate.sources.repository.reader import read_documents
 
 Manifests = str | Path | Mapping[str, Any] | Iterable["str | Path | Mapping[str, Any]"]

@@ -3,6 +3,7 @@
 import hashlib
 from collections.abc import Iterable
 from functools import lru_cache
+from typing import cast
 
 from quorate.kube import Obj
 from quorate.kube.objects import (
@@ -108,7 +109,7 @@ def affinity_expressions(volume: Obj) -> list[Obj]:
 
 
 def reclaim_policy(volume: Obj) -> str | None:
-    return volume["spec"].get("persistentVolumeReclaimPolicy")
+    return cast("str | None", volume["spec"].get("persistentVolumeReclaimPolicy"))
 
 
 def access_modes_match(claim: Obj, volume: Obj) -> bool:

@@ -96,7 +96,7 @@ def compose(text: str | bytes) -> Any:
             loader.dispose()
 
 
-class _Loader(_Parser):
+class _Loader(_Parser):  # type: ignore[misc]  # the base depends on whether PyYAML has libyaml
     """Composes nodes. Explicit tags stay; other scalars are text, or _PLAIN if _plain must decide."""
 
     def resolve(self, kind: Any, value: Any, implicit: Any) -> str:
@@ -294,7 +294,7 @@ def _size(value: Any, known: dict[int, int], *, expand: bool) -> int:
 # -- writing
 
 
-class _Dumper(_Emitter):
+class _Dumper(_Emitter):  # type: ignore[misc]  # the base depends on whether PyYAML has libyaml
     """Quotes text that Go, YAML 1.1 or YAML 1.2 would read as something else. Writes no anchors."""
 
     def ignore_aliases(self, data: Any) -> bool:

@@ -7,7 +7,7 @@ kept up to date from then on: most simulations and dumps never read most indexes
 from bisect import bisect_left
 from collections.abc import Callable, Iterable, Sequence
 from copy import deepcopy
-from typing import Any, Protocol
+from typing import Any, Protocol, cast
 
 from quorate.kube import Obj
 from quorate.kube.objects import key_of as key_of
@@ -172,7 +172,7 @@ class Indexer:
         return self._views[view]
 
     def get(self, resource: str, namespace: str, name: str) -> Obj | None:
-        return self._spaces.get(resource, _NONE).get(namespace, _NONE).get(name)
+        return cast("Obj | None", self._spaces.get(resource, _NONE).get(namespace, _NONE).get(name))
 
     def list(self, resource: str, namespace: str | None = None) -> Sequence[Obj]:
         """Objects in order of (namespace, name). The list is cached: do not modify it."""

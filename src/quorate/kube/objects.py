@@ -5,7 +5,7 @@ What is returned belongs to the object: do not change it.
 
 from collections.abc import Mapping, Sequence
 from functools import lru_cache
-from typing import Any
+from typing import Any, cast
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
@@ -96,7 +96,7 @@ def condition_of(obj: Obj, type: str) -> Obj | None:
     """Return the condition of this type in the object's status."""
     for condition in status_of(obj).get("conditions") or ():
         if condition.get("type") == type:
-            return condition
+            return cast(Obj, condition)
     return None
 
 
@@ -153,7 +153,7 @@ def controller_of(obj: Obj) -> Obj | None:
     """The ownerReference whose `controller` is true; None for an orphan."""
     for ref in obj["metadata"].get("ownerReferences") or ():
         if ref.get("controller"):
-            return ref
+            return cast(Obj, ref)
     return None
 
 

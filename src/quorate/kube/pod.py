@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Mapping
 from functools import lru_cache
-from typing import Any, Literal
+from typing import Any, Literal, cast
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration, Instant
@@ -19,7 +19,7 @@ def condition(obj: Obj, type: str) -> Obj | None:
     status = obj.get("status")
     for found in (status and status.get("conditions")) or ():
         if found["type"] == type:
-            return found
+            return cast(Obj, found)
     return None
 
 

@@ -2,7 +2,7 @@
 
 import re
 from functools import lru_cache
-from typing import Any, AnyStr
+from typing import Any, AnyStr, cast
 
 # Regular expressions that are compiled when they are first used.
 #
@@ -28,8 +28,7 @@ class LazyRegex:
 
 def lazy_regex(pattern: AnyStr, flags: int = 0) -> re.Pattern[AnyStr]:
     """Return what re.compile returns, to be compiled later. An error in the pattern is raised then, too."""
-    lazy: Any = LazyRegex(pattern, flags)
-    return lazy
+    return cast("re.Pattern[AnyStr]", LazyRegex(pattern, flags))
 
 
 # Go's regular expressions. RE2 has the same syntax and the same linear running time; only its messages are worded differently.

@@ -6,10 +6,10 @@ from quorate.kube import Obj, quantity
 from quorate.kube.claims import BOUND_BY_CONTROLLER, annotation, is_fully_bound, requested_storage
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
-from quorate.kube.objects import controller_of, field_at, label_of, labels_of, name_of, uid_of
+from quorate.kube.objects import controller_of, field_at, label_of, labels_of, name_of, status_of, uid_of
 from quorate.kube.pod import claim_names, condition, is_finished
 from quorate.kube.stateful_sets import CLAIMS, PODS, STATEFULSETS, claim_name, ordinals, parse_pod_name, pod_name
-from quorate.kube.volume_snapshots import SNAPSHOTS, is_ready, source_claim, status_of
+from quorate.kube.volume_snapshots import SNAPSHOTS, is_ready, source_claim
 from quorate.model.backups import taken_at
 from quorate.model.events import about_of, created_at, instant, transition_at
 from quorate.model.evidence import Evidence

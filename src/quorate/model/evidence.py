@@ -296,9 +296,9 @@ def remembered(function: Callable[Arguments, Result]) -> Callable[Arguments, Res
         key = (function, *(uid_of(a) if isinstance(a, dict) else a for a in arguments))
         if key not in evidence.cache:
             evidence.cache[key] = cast(Any, function)(evidence, *arguments)
-        return evidence.cache[key]
+        return cast(Result, evidence.cache[key])
 
-    return cast(Any, from_cache)
+    return cast("Callable[Arguments, Result]", from_cache)
 
 
 def _named(event: Obj) -> About:

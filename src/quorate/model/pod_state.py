@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import Literal
+from typing import Literal, cast
 
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
@@ -131,7 +131,7 @@ class PodState:
         spec = self.pod["spec"]
         for container in (*(spec.get("initContainers") or ()), *(spec.get("containers") or ())):
             if container.get("name") == self.container:
-                return container
+                return cast(Obj, container)
         return {}
 
     def in_stage_for(self, now: Instant, min_: Duration) -> bool:
@@ -141,7 +141,7 @@ class PodState:
 
     @property
     def spec(self) -> Obj:
-        return self.pod["spec"]
+        return cast(Obj, self.pod["spec"])
 
     @property
     def containers(self) -> Sequence[Obj]:

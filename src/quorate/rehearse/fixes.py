@@ -25,7 +25,7 @@ from quorate.checks.probes import (
 )
 from quorate.checks.restarts import Propose, add_guard, add_switchover, fix_host_name, use_present_images
 from quorate.checks.rollouts import one_pod_at_a_time
-from quorate.checks.storage.claims import RETENTION, deleting_rules
+from quorate.checks.storage.claims import deleting_rules
 from quorate.checks.storage.data import persist_data
 from quorate.drills.member_sets import main_container, selector_of_members, sets_of_members
 from quorate.drills.steps import EVICTING
@@ -40,6 +40,7 @@ from quorate.model.finding import Finding
 from quorate.model.fix import Delete, Edit, Fix, ObjectRef, edit, edit_pod_spec, one_for_each_object
 from quorate.model.kubectl import command_for
 from quorate.model.manifests import Manifest
+from quorate.model.upgrades.pruning import RETENTION
 from quorate.model.wording import join_words, short_duration
 from quorate.model.workload import Workload, budgets_for, is_rehearsed, pod_labels
 

@@ -2,7 +2,7 @@
 
 from string import ascii_lowercase
 
-from quorate.kube import Obj
+from quorate.kube import Obj, volume_snapshots
 from quorate.kube.clock import Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.ports import Writer
@@ -134,7 +134,7 @@ def create_snapshot_crds(writer: Writer) -> None:
 
 
 def create_snapshot_class(writer: Writer) -> None:
-    _create_if_missing(writer, snapshotter.CLASSES, snapshotter.snapshot_class())
+    _create_if_missing(writer, volume_snapshots.CLASSES, snapshotter.snapshot_class())
 
 
 def _create_if_missing(writer: Writer, resource: str, obj: Obj) -> None:

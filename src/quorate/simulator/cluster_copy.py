@@ -4,6 +4,7 @@ import zlib
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from typing import cast
 
 import orjson
 
@@ -81,7 +82,7 @@ def simulated(resource: str, obj: Obj) -> Obj:
     obj = without_empty_spec(obj)
     if resource in ("statefulsets.apps", "controllerrevisions.apps"):
         # Otherwise a template that is written again would differ from its revision.
-        return without_null_times(obj)
+        return cast(Obj, without_null_times(obj))
     if resource == "storageclasses.storage.k8s.io":
         return {**obj, "provisioner": DRIVER}
     if resource == "persistentvolumes" and (obj["spec"].get("csi") or {}).get("driver") not in (None, DISK_DRIVER):

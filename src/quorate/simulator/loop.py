@@ -6,7 +6,7 @@ from collections import deque
 from collections.abc import Callable
 from dataclasses import dataclass
 from heapq import heapify, heappop, heappush
-from typing import Any
+from typing import Any, cast
 
 from quorate.kube.clock import MILLISECOND, SECOND, Clock, Duration, Instant
 
@@ -81,7 +81,7 @@ class SimulationLoop:
         timers, soon = self._timers, self._soon
         while timers and not (soon and soon[0] < timers[0]):
             if timers[0][2].call is not _nothing:
-                return timers[0][0]
+                return cast("Instant | None", timers[0][0])
             heappop(timers)
         return soon[0][0] if soon else None
 
@@ -147,7 +147,7 @@ class Backoff:
 
     def delay(self, failures: int) -> Duration:
         """Return the delay after a failure that followed `failures` others in a row."""
-        return min(self.first * self.factor ** min(failures, 40), self.max)
+        return int(min(self.first * self.factor ** min(failures, 40), self.max))
 
     def next_delay(self, delay: Duration) -> Duration:
         """Return the delay that follows `delay`. 0 means none so far."""

@@ -27,11 +27,11 @@ def rolled_out(obj: Obj) -> bool:
         return False
     if kind == "DaemonSet":
         desired = status.get("desiredNumberScheduled", 0)
-        return status.get("updatedNumberScheduled", 0) >= desired <= status.get("numberAvailable", 0)
+        return bool(status.get("updatedNumberScheduled", 0) >= desired <= status.get("numberAvailable", 0))
     replicas = spec.get("replicas", 1)
     updated, available = status.get("updatedReplicas", 0), status.get("availableReplicas", 0)
     if kind == "Deployment":
-        return updated >= replicas and status.get("replicas", 0) <= updated <= available
+        return bool(updated >= replicas and status.get("replicas", 0) <= updated <= available)
     if status.get("readyReplicas", 0) < replicas:
         return False
     partition = field_at(spec, "updateStrategy", "rollingUpdate").get("partition") or 0

@@ -36,7 +36,7 @@ from quorate.monitoring.objectives import read_objectives
 from quorate.monitoring.promtool import Promtool, PromtoolError
 from quorate.monitoring.rule_engine import Engine, EngineTask, FiringAlert
 from quorate.monitoring.slo.rules import all_groups
-from quorate.sources.cluster.client import ClusterError
+from quorate.sources.cluster.connection import ClusterError
 from quorate.sources.rule_files import RuleFileError, read_rules, rules_in
 from quorate.system.parallel import ParallelMap, WorkerError
 

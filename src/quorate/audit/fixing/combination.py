@@ -29,6 +29,7 @@ from quorate.model.manifests import file_of
 from quorate.model.not_judged import merge_environments
 from quorate.report.document import Block, Item, Paragraph
 from quorate.sources.chart_values.search import RENAMED_OFTEN
+from quorate.sources.manifests.documents import ManifestError
 from quorate.sources.manifests.files import (
     ManifestFile,
     ManifestFileError,
@@ -37,7 +38,6 @@ from quorate.sources.manifests.files import (
     replace_texts,
 )
 from quorate.sources.manifests.places import Texts
-from quorate.sources.manifests.reader import ManifestError
 from quorate.sources.manifests.yaml_edits import EditError
 from quorate.system.workers import workers
 

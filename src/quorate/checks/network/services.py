@@ -23,10 +23,11 @@ from quorate.checks.network.names import (
     selector_for,
     set_immutable,
 )
-from quorate.checks.probes import main_container, scope_of_probe
+from quorate.checks.probes import scope_of_probe
 from quorate.checks.resources import SERVICES, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import START_TIMEOUT, NewCluster, Simulation, Trial, built_in_drill, compared
+from quorate.drills.member_sets import main_container
 from quorate.kube import Obj
 from quorate.kube.objects import labels_of, name_of, spec_of, without
 from quorate.kube.pod import condition, is_ready

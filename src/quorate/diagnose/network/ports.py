@@ -27,7 +27,7 @@ def cluster_ips(service: Obj) -> list[str]:
 
 
 def is_headless(service: Obj) -> bool:
-    return service["spec"].get("clusterIP") == "None"
+    return bool(service["spec"].get("clusterIP") == "None")
 
 
 def declared_ports(spec: Obj) -> list[ContainerPort]:

@@ -109,7 +109,7 @@ def _any_decides(calls: Iterable[tuple[Run, Scope]], decides: bool) -> bool:
             first_error = first_error or error
             continue
         if value is decides:
-            return decides
+            return bool(decides)
         if not isinstance(value, bool):
             first_error = first_error or no_overload()
     if first_error is not None:

@@ -394,7 +394,7 @@ def _quantity(text: str) -> Opaque:
 
 
 def _is_whole(q: Opaque) -> bool:
-    return q.value.denominator == 1 and -(2**63) <= q.value < 2**63
+    return bool(q.value.denominator == 1 and -(2**63) <= q.value < 2**63)
 
 
 def _as_integer(q: Opaque) -> int:

@@ -8,7 +8,6 @@ from typing import Any
 from quorate.drills.drill import Drill
 from quorate.drills.steps import definitions
 from quorate.drills.timeline import Timeline
-from quorate.drills.unavailability import join_words
 from quorate.drills.verdict import CLIENT_TIMEOUT, WORST_FIRST, Outcome
 from quorate.kube.clock import SECOND, Duration
 from quorate.model.application import Application
@@ -16,7 +15,7 @@ from quorate.model.command import quorate
 from quorate.model.fix import ObjectRef
 from quorate.model.kubectl import compact_yaml
 from quorate.model.operators.translation import is_made_by
-from quorate.model.wording import duration_range, plural, short_duration
+from quorate.model.wording import duration_range, join_words, plural, short_duration
 from quorate.model.workload import START, goal_text
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, VerdictChange

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping
 from functools import partial
 from operator import itemgetter
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, cast
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
@@ -681,7 +681,7 @@ def endpoints_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Itera
 
 
 def _selector(service: Obj) -> Obj | None:
-    return service["spec"].get("selector")
+    return cast("Obj | None", service["spec"].get("selector"))
 
 
 MIRROR_WATCHES = (

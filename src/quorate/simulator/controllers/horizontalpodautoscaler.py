@@ -186,7 +186,7 @@ def _scale_limit(rules: Obj, history: ScalingHistory, current: int, now: Instant
     take_max = (select == "Max") == scale_up
     if not limits:
         return -_INT32 if take_max else _INT32
-    return max(limits) if take_max else min(limits)
+    return int(max(limits) if take_max else min(limits))
 
 
 def _replicas_changed(changes: Iterable[TimedValue], period: Duration, now: Instant) -> int:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from functools import lru_cache, partial
-from typing import Any, Literal, NamedTuple
+from typing import Any, Literal, NamedTuple, cast
 
 from quorate.kube import Obj
 from quorate.kube.clock import MILLISECOND, MINUTE, SECOND, Duration, Instant
@@ -100,7 +100,7 @@ def taint_patch(
 
 def ready_status(node: Obj) -> str:
     """Return the status of the Ready condition: "True", "False" or "Unknown"; "" without one."""
-    return (condition_of(node, "Ready") or {}).get("status", "")
+    return cast(str, (condition_of(node, "Ready") or {}).get("status", ""))
 
 
 # Sync one node: NoSchedule taints for its conditions, its pods' readiness, deprecated labels.

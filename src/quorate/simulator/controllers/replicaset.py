@@ -151,7 +151,7 @@ def _log2(microseconds: int) -> int:
 
 def _by_uid(left: Obj, right: Obj) -> int:
     one, other = left["metadata"].get("uid", ""), right["metadata"].get("uid", "")
-    return (one > other) - (one < other)
+    return int((one > other) - (one < other))
 
 
 # The differences between ReplicaSets and ReplicationControllers; both share one controller.

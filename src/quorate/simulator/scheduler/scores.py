@@ -6,12 +6,11 @@ from typing import TypeVar
 import orjson
 
 from quorate.kube import Obj
-from quorate.kube.selectors import node_term_matches
+from quorate.kube.names import HOSTNAME
+from quorate.kube.selectors import PREFERRED, node_term_matches
 from quorate.kube.taints import tolerated
 from quorate.simulator.scheduler.nodeinfo import NodeInfo, NodeSet, NodeTable, within
 from quorate.simulator.scheduler.podinfo import (
-    HOSTNAME,
-    PREFERRED,
     Constraint,
     PodInfo,
     Requests,

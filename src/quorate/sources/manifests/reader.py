@@ -18,7 +18,8 @@ from quorate.model.references import in_common_namespace
 from quorate.model.retired_versions import read_as_successors
 from quorate.sources.manifests.documents import ManifestError, complete, manifests_in
 from quorate.sources.manifests.files import read_bytes, read_once
-from quorate.sources.manifests.rendering import RenderError, objects_of, render
+from quorate.sources.manifests.programs import RenderError
+from quorate.sources.manifests.rendering import objects_of, render
 
 
 def read(paths: Sequence[str], namespace: str = "") -> Evidence:

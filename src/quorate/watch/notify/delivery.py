@@ -311,7 +311,7 @@ class Sender:
             if self._refusals < MAX_REFUSALS:
                 self._set_error(error)
                 backoff = min(FIRST_BACKOFF * 2 ** min(self._failures - 1, 10), MAX_BACKOFF)
-                return max(backoff, min(failure.retry_after, MAX_RETRY_AFTER))
+                return float(max(backoff, min(failure.retry_after, MAX_RETRY_AFTER)))
             self._dropped += len(due)
             self._log(f"{self.destination.label}: {error}; dropped: {due[0]['title']}")
         self._last[due[0]["route"]] = (now, len(due) > 1)

@@ -1,5 +1,7 @@
 """Services, endpoints, ingresses, network policies and IP addresses."""
 
+from typing import cast
+
 from quorate.kube import Obj
 from quorate.kube.objects import field_at
 from quorate.simulator.apiserver.columns.printer import (
@@ -17,7 +19,7 @@ from quorate.simulator.apiserver.columns.printer import (
 
 
 def _cluster_ip(row: Row) -> str:
-    return (row.spec.get("clusterIPs") or [row.spec.get("clusterIP") or "<none>"])[0]
+    return cast(str, (row.spec.get("clusterIPs") or [row.spec.get("clusterIP") or "<none>"])[0])
 
 
 def _ports(row: Row) -> str:
@@ -37,7 +39,7 @@ def _external_ip(row: Row) -> str:
         case "LoadBalancer":
             return ",".join([*_balancer(row), *extra]) or "<pending>"
         case "ExternalName":
-            return row.spec.get("externalName", "")
+            return cast(str, row.spec.get("externalName", ""))
     return "<unknown>"
 
 

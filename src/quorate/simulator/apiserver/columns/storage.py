@@ -50,7 +50,7 @@ def _classes(of: str) -> tuple[Column, Column]:
 
 def _name_with_default(annotations: tuple[str, ...]) -> Column:
     def name(row: Row) -> str:
-        return NAME.cell(row) + (" (default)" if "true" in map(annotations_of(row.obj).get, annotations) else "")
+        return str(NAME.cell(row)) + (" (default)" if "true" in map(annotations_of(row.obj).get, annotations) else "")
 
     return NAME._replace(cell=name)
 

@@ -57,7 +57,7 @@ def max_length(schema: Obj) -> int:
     if is_text and format in _FORMAT_LENGTHS:
         return _FORMAT_LENGTHS[format]
     if maximum is not None:
-        return max(maximum, 0) if is_text and format == "byte" else max(maximum, 0) * 4
+        return int(max(maximum, 0) if is_text and format == "byte" else max(maximum, 0) * 4)
     if is_text and format != "byte" and schema.get("enum"):
         return max((len(v.encode()) for v in schema["enum"] if isinstance(v, str)), default=0)
     return MAX_REQUEST_BYTES - 2
@@ -65,13 +65,13 @@ def max_length(schema: Obj) -> int:
 
 def max_items(schema: Obj) -> int:
     if schema.get("maxItems") is not None:
-        return max(schema["maxItems"], 0)
+        return int(max(schema["maxItems"], 0))
     return (MAX_REQUEST_BYTES - 2) // (min_serialized_size(schema["items"]) + 1)
 
 
 def max_properties(schema: Obj) -> int:
     if schema.get("maxProperties") is not None:
-        return max(schema["maxProperties"], 0)
+        return int(max(schema["maxProperties"], 0))
     return (MAX_REQUEST_BYTES - 2) // (min_serialized_size(schema["additionalProperties"]) + 6)
 
 

@@ -1,6 +1,6 @@
 """Strategies for custom resources and for their definitions."""
 
-from typing import Any
+from typing import Any, cast
 
 import orjson
 
@@ -107,7 +107,7 @@ class CustomResourceStrategy(Strategy):
             new = decoding.prune(custom.schema, new, root=True)
         new = decoding.apply_defaults(custom.schema, new)
         custom.read_cache[key] = (obj, new)
-        return new
+        return cast(Obj, new)
 
     def to_storage(self, resource: APIResource, obj: Obj) -> Obj:
         """Return the object with the apiVersion of its storage version."""

@@ -175,7 +175,7 @@ class SyncContext(NamedTuple):
 
 
 def is_rolling(daemon_set: Obj) -> bool:
-    return (daemon_set["spec"].get("updateStrategy") or {}).get("type", "RollingUpdate") == "RollingUpdate"
+    return bool((daemon_set["spec"].get("updateStrategy") or {}).get("type", "RollingUpdate") == "RollingUpdate")
 
 
 def _rolling_limit(daemon_set: Obj, field: str, desired: int) -> int:

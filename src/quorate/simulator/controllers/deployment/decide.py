@@ -208,7 +208,7 @@ def _is_progressing(old: Obj, new: Obj) -> bool:
 
 
 def _old_pods(status: Obj) -> int:
-    return status.get("replicas", 0) - status.get("updatedReplicas", 0)
+    return int(status.get("replicas", 0) - status.get("updatedReplicas", 0))
 
 
 def _timed_out(deployment: Obj, progressing: Obj | None, now: Instant) -> bool:
@@ -219,7 +219,7 @@ def _timed_out(deployment: Obj, progressing: Obj | None, now: Instant) -> bool:
 
 def _deadline(deployment: Obj, progressing: Obj) -> Instant:
     since = progressing.get("lastUpdateTime")
-    return (parse_time(since) if since else 0) + deployment["spec"]["progressDeadlineSeconds"] * SECOND
+    return int((parse_time(since) if since else 0) + deployment["spec"]["progressDeadlineSeconds"] * SECOND)
 
 
 def with_rollout_conditions(

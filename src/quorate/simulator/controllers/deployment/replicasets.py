@@ -116,15 +116,15 @@ def _append_revision(history: str, revision: str) -> str | None:
 
 def replicas_of(workload: Obj) -> int:
     """spec.replicas of a Deployment or ReplicaSet."""
-    return workload["spec"].get("replicas", 1)
+    return int(workload["spec"].get("replicas", 1))
 
 
 def available_replicas_of(replica_set: Obj) -> int:
-    return status_of(replica_set).get("availableReplicas", 0)
+    return int(status_of(replica_set).get("availableReplicas", 0))
 
 
 def is_rolling(deployment: Obj) -> bool:
-    return (deployment["spec"].get("strategy") or {}).get("type", "RollingUpdate") == "RollingUpdate"
+    return bool((deployment["spec"].get("strategy") or {}).get("type", "RollingUpdate") == "RollingUpdate")
 
 
 def max_surge(deployment: Obj) -> int:
@@ -310,4 +310,4 @@ def replace_condition(conditions: Sequence[Obj], old: Obj | None, new: Condition
 
 def has_progress_deadline(deployment: Obj) -> bool:
     """Whether progressDeadlineSeconds is set; its largest value disables the deadline."""
-    return deployment["spec"].get("progressDeadlineSeconds", NO_DEADLINE) != NO_DEADLINE
+    return bool(deployment["spec"].get("progressDeadlineSeconds", NO_DEADLINE) != NO_DEADLINE)

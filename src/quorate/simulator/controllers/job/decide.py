@@ -268,7 +268,7 @@ def _desired_active(context: SyncContext) -> int:
     parallelism: int = spec.get("parallelism", 1)
     if spec.get("completions") is None:
         return len(context.active) if context.succeeded > 0 else parallelism
-    return max(0, min(spec["completions"] - context.succeeded, parallelism))
+    return int(max(0, min(spec["completions"] - context.succeeded, parallelism)))
 
 
 def _create_pods(context: SyncContext, count: int, now: Instant) -> PodChanges:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
-from typing import NamedTuple
+from typing import NamedTuple, cast
 
 from quorate.kube import Obj, objects
 from quorate.kube.clock import MINUTE, SECOND, Instant
@@ -67,7 +67,7 @@ def failure_count(pod: Obj, annotation: str) -> int:
 
 
 def is_indexed(job: Obj) -> bool:
-    return job["spec"].get("completionMode") == "Indexed"
+    return bool(job["spec"].get("completionMode") == "Indexed")
 
 
 def is_per_index(job: Obj) -> bool:
@@ -81,7 +81,7 @@ def is_suspended(job: Obj) -> bool:
 
 def is_managed_externally(job: Obj) -> bool:
     """Whether spec.managedBy names another controller."""
-    return job["spec"].get("managedBy", OWN_CONTROLLER) != OWN_CONTROLLER
+    return bool(job["spec"].get("managedBy", OWN_CONTROLLER) != OWN_CONTROLLER)
 
 
 def finished(job: Obj) -> Obj | None:
@@ -156,7 +156,7 @@ def _matching_container(pod: Obj, requirement: Obj) -> Obj | None:
                 and name in (None, container["name"])
                 and (code in values) is (requirement.get("operator") == "In")
             ):
-                return container
+                return cast(Obj, container)
     return None
 
 

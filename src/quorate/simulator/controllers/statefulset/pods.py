@@ -284,11 +284,11 @@ def update_claim_owners(owners: ClaimOwners, existing: Mapping[str, Obj]) -> lis
 
 def _is_set(ref: Obj, owners: ClaimOwners) -> bool:
     name = name_of(owners.stateful_set)
-    return ref["apiVersion"] == "apps/v1" and ref["kind"] == "StatefulSet" and ref["name"] == name
+    return bool(ref["apiVersion"] == "apps/v1" and ref["kind"] == "StatefulSet" and ref["name"] == name)
 
 
 def _is_pod(ref: Obj, owners: ClaimOwners) -> bool:
-    return ref["apiVersion"] == "v1" and ref["kind"] == "Pod" and ref["name"] == owners.pod
+    return bool(ref["apiVersion"] == "v1" and ref["kind"] == "Pod" and ref["name"] == owners.pod)
 
 
 def _stale_pod(claim: Obj, owners: ClaimOwners) -> bool:

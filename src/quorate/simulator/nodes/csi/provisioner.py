@@ -1,7 +1,7 @@
 """Provisions volumes for PVCs, and deletes released ones with reclaim policy Delete (kubernetes-csi/external-provisioner)."""
 
 from collections.abc import Iterable
-from typing import Any, Literal, NamedTuple
+from typing import Any, Literal, NamedTuple, cast
 
 from quorate.kube import Obj
 from quorate.kube.claims import (
@@ -425,7 +425,7 @@ def _zone(claim: Obj, storage_class: Obj, node: Obj | None) -> str | None:
         return None
     # The PVCs of one StatefulSet are spread over the zones by their ordinal.
     ordinal = name_of(claim).rpartition("-")[2]
-    return zones[int(ordinal) % len(zones) if ordinal.isdigit() else 0]
+    return cast("str | None", zones[int(ordinal) % len(zones) if ordinal.isdigit() else 0])
 
 
 def _needs_volume(claim: Obj) -> bool:

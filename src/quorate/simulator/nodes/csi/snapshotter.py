@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, cast
 
 import orjson
 
@@ -721,7 +721,7 @@ CONTROLLERS: tuple[Controller, ...] = (
 
 def volume_snapshot_crds() -> list[Obj]:
     """Return the three CustomResourceDefinitions, as external-snapshotter 8 installs them."""
-    return orjson.loads(Path(__file__).parent.joinpath("data/snapshot_crds.json").read_bytes())
+    return cast("list[Obj]", orjson.loads(Path(__file__).parent.joinpath("data/snapshot_crds.json").read_bytes()))
 
 
 def snapshot_class() -> Obj:
