@@ -42,6 +42,7 @@ nav:
       - concepts/predicted-and-observed.md
       - concepts/upgrades.md
       - concepts/permissions.md
+      - concepts/api-requests.md
   - Reference:
       - reference/commands.md
       - reference/checks.md

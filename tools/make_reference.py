@@ -121,8 +121,11 @@ def commands() -> Blocks:
         "Input *all* means manifests, a chart, a cluster or a dump, by the [common options](#common-options). "
         "See also [formats and exit codes](../concepts/results.md#exit-codes)."
     )
-    yield table("Command | Input | `-o` | Exit codes", (command_row(c) for c in tree if options_of(c)))
-    yield from ("## Common options", options_list([*shared, *options_of(root)]))
+    yield table(
+        "Command | Input | `-o` | Exit codes",
+        (command_row(c) for c in tree if getattr(c.command, "invoke_without_command", True)),
+    )
+    yield from ("## Common options", options_list(dict.fromkeys([*shared, *options_of(root)])))
     for context in tree:
         yield f"{'#' * len(path_of(context).split())} {path_of(context)}"
         yield f"`{' '.join((path_of(context), *context.command.collect_usage_pieces(context)))}`"

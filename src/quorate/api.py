@@ -14,6 +14,7 @@ from quorate.inputs.given import Input
 from quorate.model.command import naming_cluster
 from quorate.model.finding import Finding, Observed, Simulated, Unknown
 from quorate.model.not_judged import NotJudged
+from quorate.model.request_options import RequestOptions
 from quorate.report.formats import Formats
 from quorate.sources.software_dir import using
 from quorate.system.workers import workers
@@ -43,7 +44,7 @@ _turn = threading.RLock()
 
 
 class InputOptions(TypedDict, total=False):
-    """Further keywords of all functions, named as the options of the commands. `set_values` is --set."""
+    """Further keywords of all functions, named as the options of the commands. `set_values` is --set, and `as_user` is --as."""
 
     selector: str
     only: Names
@@ -58,6 +59,10 @@ class InputOptions(TypedDict, total=False):
     read_images: bool
     software_dir: Paths
     kubernetes_version: str
+    as_user: str
+    as_groups: Names
+    as_uid: str
+    request_timeout: str
 
 
 @dataclass(frozen=True)
@@ -277,6 +282,12 @@ def _reading(
         charts_dir=_many(options.get("charts_dir", ())),
         allow_exec=options.get("allow_exec", False),
         read_images=options.get("read_images", False),
+        request_options=RequestOptions(
+            as_user=options.get("as_user"),
+            as_groups=_many(options.get("as_groups", ())),
+            as_uid=options.get("as_uid"),
+            request_timeout=options.get("request_timeout"),
+        ),
     )
     with _turn, using([*map(Path, _many(options.get("software_dir", ())))]):
         yield given

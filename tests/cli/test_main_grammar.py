@@ -37,7 +37,7 @@ WITHOUT_WORKLOADS = {
 def commands(command: Any = app, path: tuple[str, ...] = ()) -> Iterator[tuple[str, Any]]:
     """Yield all that do something by themselves."""
     is_group = isinstance(command, click.Group)
-    if path and (not is_group or command.params):
+    if path and (not is_group or command.invoke_without_command):
         yield " ".join(path), command
     if is_group:
         context = click.Context(command)

@@ -10,10 +10,11 @@ from typing import Any, overload
 import click
 
 from quorate.cli.options import complete_target, contexts, listed, object_names, software_option
-from quorate.cli.parsing import PATH, Decorator, argument, combined, flag, option, repeatable, section
+from quorate.cli.parsing import PATH, Decorator, argument, combined, flag, gathered, option, repeatable, section
 from quorate.errors import QuorateError, UsageError
 from quorate.inputs.given import Input
 from quorate.model.command import naming_cluster
+from quorate.model.request_options import RequestOptions
 
 
 @overload
@@ -45,7 +46,7 @@ def input_options(function: Callable[..., Any] | None = None, /, *, prefer_paths
                     raise UsageError(f"{error}. To read the path {paths[0]}, write ./{paths[0]}") from None
                 raise
 
-    return _INPUT(software_option(call))
+    return _INPUT(software_option(gathered("request_options", RequestOptions)(call)))
 
 
 _INPUT = combined(
@@ -69,6 +70,12 @@ _INPUT = combined(
         option("-l", "--selector", help="Only workloads with these labels, e.g. app=db."),
         option("--context", help="Kubeconfig context.", complete=contexts),
         option("--kubeconfig", type=PATH, metavar="FILE", help="Kubeconfig; by default $KUBECONFIG or ~/.kube/config."),
+        option("--as", "as_user", metavar="USER", help="User or service account to impersonate."),
+        repeatable("--as-group", "as_groups", help="Group to impersonate (repeatable)."),
+        option("--as-uid", help="UID to impersonate."),
+        option(
+            "--request-timeout", metavar="DURATION", help="Wait for each API response; by default 30s, 0: no limit."
+        ),
         repeatable("--dump", type=PATH, help="Read a cluster dump: a folder, an archive, a file, or - for stdin."),
         repeatable("-f", "--filename", "paths", type=click.Path(readable=False), help="Manifests, the same as PATH."),
         flag("-R", "--recursive", hidden=True, expose_value=False),  # folders are always read recursively

@@ -232,10 +232,23 @@ def _run(words: list[str]) -> int:
         _print_envelope(error.format_message(), words)
         return error.exit_code
     except QuorateError as error:
+        _log_traceback("the command failed")
         _print_error(f"quorate: {error}")
         _print_envelope(str(error), words)
         return 2
+    except KeyboardInterrupt:
+        _log_traceback("the command was interrupted")
+        raise
+    finally:
+        if debug_log := sys.modules.get("quorate.report.debug_log"):  # only --debug pays for its import
+            debug_log.stop()
     return 0
+
+
+def _log_traceback(message: str) -> None:
+    import logging
+
+    logging.getLogger(__name__).debug(message, exc_info=sys.exception())
 
 
 def _print_envelope(message: str, words: list[str]) -> None:

@@ -29,6 +29,7 @@ from quorate.cli.parsing import (
 )
 from quorate.kube.objects import labels_of, name_of
 from quorate.kube.versions import DEFAULT, RANGE
+from quorate.model.request_options import RequestOptions
 from quorate.report.output import echo
 
 if TYPE_CHECKING:
@@ -70,7 +71,9 @@ def listed(typed: Typed, resource: str, *, in_context: bool = False) -> Sequence
         return [obj for obj in found if namespace in (None, obj["metadata"].get("namespace", namespace))]
     from quorate.sources.cluster.connect import connect
 
-    cluster = connect(_kubeconfig(typed), typed.get("context"))
+    user = RequestOptions(typed.get("as_user"), typed.get("as_groups") or (), typed.get("as_uid"))
+    cluster = connect(_kubeconfig(typed), typed.get("context"), user)
+    cluster.connection.max_retry_wait = 0
     cluster.timeouts = COMPLETION_TIMEOUTS
     return cluster.list(resource, namespace or (cluster.namespace if in_context else ""))
 

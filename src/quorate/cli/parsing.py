@@ -29,8 +29,27 @@ _MAY_BE_EMPTY = ("--job", "--alertmanager", "--cluster-label")
 _METAVARS = {"integer": "N", "integer range": "N", "directory": "DIR"}
 
 
+def _start_debug_log(ctx: click.Context, _: click.Parameter, is_on: bool) -> None:
+    if is_on and not ctx.resilient_parsing:
+        from quorate.report import debug_log
+
+        debug_log.start()
+
+
 class Command(click.Command):
-    """A command whose function returns the exit code, and whose epilog keeps the layout of its examples."""
+    """A command whose function returns the exit code, and whose epilog keeps the layout of its examples. Each has --debug."""
+
+    def __init__(self, *arguments: Any, **settings: Any) -> None:
+        super().__init__(*arguments, **settings)
+        debug = _Option(
+            ["--debug"],
+            is_flag=True,
+            is_eager=True,
+            expose_value=False,
+            callback=_start_debug_log,
+            help="Log requests, queries and decisions on stderr.",
+        )
+        self.params = [*self.params, debug]
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         ctx.meta[TYPED] = tuple(args)

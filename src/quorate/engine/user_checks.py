@@ -12,6 +12,7 @@ import orjson
 
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.prometheus import Prometheus
+from quorate.system.program_log import log_start
 
 TIMEOUT = 60
 """Seconds for a command, by default."""
@@ -38,6 +39,7 @@ class UserChecks:
         return self._run_command(pod) if self.command else ""
 
     def _run_command(self, pod: str) -> str:
+        log_exit = log_start("sh", "-c", self.command)
         try:
             with _kubectl_variables(self.cluster, self.namespace) as variables:
                 environment = {**os.environ, **variables, "POD": pod, "NAMESPACE": self.namespace}
@@ -54,6 +56,7 @@ class UserChecks:
                 )
         except subprocess.TimeoutExpired:
             return f"{self.command} timed out after {self.timeout}s"
+        log_exit(ended.returncode)
         if not ended.returncode:
             return ""
         messages = (ended.stderr or ended.stdout).strip().splitlines()

@@ -183,7 +183,7 @@ def _with_cluster(given: Input, on_progress: Progress) -> Revisions:
     from quorate.inputs.applied import applied_in, read_running
     from quorate.sources.cluster.connection import RequestError
 
-    cluster = Input(kubeconfig=given.kubeconfig, context=given.context).cluster
+    cluster = Input(kubeconfig=given.kubeconfig, context=given.context, request_options=given.request_options).cluster
     with suppress(RequestError):
         given = replace(given, kubernetes_version=given.kubernetes_version or cluster.version())
     # As with kubectl apply, objects without a namespace go to that of the context.

@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING, Any
 
 from quorate.errors import UsageError
 from quorate.model.command import KubeconfigOptions
+from quorate.model.request_options import NO_OPTIONS, RequestOptions
 from quorate.model.wording import some
 from quorate.system.repository import refuse_links_out
 
@@ -83,6 +84,7 @@ class Input:
     root: str = ""
     is_confined: bool = False
     base: str = ""
+    request_options: RequestOptions = NO_OPTIONS
 
     @classmethod
     def of(cls, words: Sequence[str | Path] = (), *, prefer_paths: bool = True, **fields: Any) -> Input:
@@ -119,6 +121,10 @@ class Input:
                 "--context and --kubeconfig select a cluster: leave them out to read manifests or a dump",
             ),
             (
+                not self.is_live and self.base != CLUSTER and self.request_options != NO_OPTIONS,
+                "--as and --request-timeout are for a cluster: leave them out to read manifests or a dump",
+            ),
+            (
                 self.namespace is not None and not re.fullmatch(r"[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?", self.namespace),
                 f"-n {self.namespace!r}: not a valid namespace name",
             ),
@@ -153,12 +159,12 @@ class Input:
         """What the commands in a report need to reach the cluster that was read."""
         if not self.is_live:
             return self.named_cluster
-        return KubeconfigOptions(self.cluster.context, str(self.kubeconfig or ""))
+        return KubeconfigOptions(self.cluster.context, str(self.kubeconfig or ""), self.request_options)
 
     @property
     def named_cluster(self) -> KubeconfigOptions:
         """The cluster as the user has named it. Commands without these options would reach the current one instead."""
-        return KubeconfigOptions(self.context or "", str(self.kubeconfig or ""))
+        return KubeconfigOptions(self.context or "", str(self.kubeconfig or ""), self.request_options)
 
     def arguments(self, *, targets: bool = True) -> list[str]:
         """Return the words of a command line that give this input; without `targets`, for all its objects."""
@@ -183,6 +189,7 @@ class Input:
         for name, given in options.items():
             for value in filter(None, given if isinstance(given, tuple) else [given]):
                 words += [name, str(value)]
+        words += self.request_options.words()
         return words + [name for name, is_set in flags.items() if is_set]
 
     # -- which objects
@@ -261,7 +268,7 @@ class Input:
         if self.is_live:
             from quorate.sources.cluster.connect import connect
 
-            client = connect(self.kubeconfig, self.context)
+            client = connect(self.kubeconfig, self.context, self.request_options)
             client.only_namespace = (self.namespace or "") if self.is_confined else ""
             return client
         from quorate.sources.cluster.snapshot import snapshot_client

@@ -24,6 +24,7 @@ from quorate.mcp.limits import describe
 from quorate.mcp.tools import TOOLS, Call
 from quorate.mcp.worker import Message
 from quorate.model.redaction import sanitize
+from quorate.report import debug_log
 from quorate.version import __version__
 
 PAGE_SIZE = 12_000
@@ -71,7 +72,7 @@ class Tools:
 
     async def _run(self, call: Call, on_progress: Callable[[str], Awaitable[None]]) -> Message:
         """Return the last message of a worker, which ends if the call is cancelled. Raises QuorateError."""
-        task = pickle.dumps((call, call.input(self._served), self._software_dirs))
+        task = pickle.dumps((call, call.input(self._served), self._software_dirs, debug_log.is_started()))
         # -P: no file of the working directory is imported.
         command = [sys.executable, "-P", "-m", "quorate.mcp.worker"]
         async with self._turns, await anyio.open_process(command, stderr=None) as worker:

@@ -15,6 +15,7 @@ import msgspec
 from quorate.errors import QuorateError
 from quorate.model.not_judged import unexpected
 from quorate.model.redaction import sanitize
+from quorate.report import debug_log
 from quorate.sources.software_dir import using
 from quorate.system.memory import collect_seldom
 from quorate.system.signals import exit_on_signals
@@ -41,13 +42,16 @@ def main() -> None:
             sys.exit(1)
 
     collect_seldom()
-    call, given, software_dirs = pickle.load(sys.stdin.buffer)
+    call, given, software_dirs, is_debugging = pickle.load(sys.stdin.buffer)
+    if is_debugging:
+        debug_log.start()
     threading.Thread(target=_end_with_server, daemon=True).start()
     try:
         with exit_on_signals(), using(software_dirs):
             summary, text = call.run(given, lambda text: send(Message("progress", text)))
         send(Message("answer", text, summary))
     except Exception as error:
+        debug_log.log.debug("the call failed", exc_info=True)
         send(Message("error", str(error) if isinstance(error, QuorateError) else unexpected(error), "The call failed."))
 
 

@@ -14,6 +14,8 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass
 
+from quorate.model.request_options import NO_OPTIONS, RequestOptions
+
 _OPEN, _CLOSE = "\ud800", "\ud801"
 """Delimit the name of a placeholder.
 
@@ -24,6 +26,7 @@ _ESCAPES = {"\n": r"\n", "\t": r"\t", "\\": r"\\", "'": r"\047"}
 """Not \\': in a shell that does not know $'...', such as an older dash, that would end the quotes."""
 
 _CONTEXT_OPTIONS = {"kubectl": "--context", "helm": "--kube-context", "velero": "--kubecontext"}
+_REQUEST_OPTIONS = ("--as", "--as-group", "--as-uid", "--request-timeout", "--kube-as-user", "--kube-as-group")
 _WITHOUT_CONTEXT = (("sim",), *(("alerts", verb) for verb in ("dashboards", "notify", "routes", "rules")))
 """Our commands that take no --context. It lists the exceptions, so that a new command cannot reach the wrong cluster."""
 
@@ -80,10 +83,11 @@ class KubeconfigOptions:
 
     context: str = ""
     file: str = ""
+    request: RequestOptions = NO_OPTIONS
 
-    def words(self, context_option: str = "--context") -> tuple[str, ...]:
-        """Return the options that select the cluster."""
-        options = (("--kubeconfig", self.file), (context_option, self.context))
+    def words(self, program: str = "quorate") -> tuple[str, ...]:
+        """Return the options of this program that select the cluster."""
+        options = (("--kubeconfig", self.file), (_CONTEXT_OPTIONS.get(program, "--context"), self.context))
         return tuple(word for option in options if option[1] for word in option)
 
 
@@ -231,15 +235,26 @@ def grep(*patterns: str, **options: Option) -> Command:
 
 def _with_context(words: tuple[str, ...], options: KubeconfigOptions) -> tuple[str, ...]:
     match words:
-        case _ if {"--kubeconfig", "--dump", *_CONTEXT_OPTIONS.values()}.intersection(words):
+        case _ if "--dump" in words:
             return words
         case (program, *rest) if program in _CONTEXT_OPTIONS:
-            return (program, *options.words(_CONTEXT_OPTIONS[program]), *rest)
+            return (program, *_missing_options(words, options), *rest)
         case ("quorate", name, *_) if name[:1] != "-" and not {words[1:2], words[1:3]}.intersection(_WITHOUT_CONTEXT):
             end = words.index("--") if "--" in words else len(words)
-            return (*words[:end], *options.words(), *words[end:])
+            return (*words[:end], *_missing_options(words, options), *words[end:])
         case _:
             return words
+
+
+def _missing_options(words: tuple[str, ...], options: KubeconfigOptions) -> tuple[str, ...]:
+    """A command that names a cluster or a user keeps it, such as `kubectl auth can-i --as=...`."""
+    program = words[0]
+    missing: tuple[str, ...] = ()
+    if {"--kubeconfig", *_CONTEXT_OPTIONS.values()}.isdisjoint(words):
+        missing += options.words(program)
+    if not any(word.partition("=")[0] in _REQUEST_OPTIONS for word in words):
+        missing += options.request.words(program)
+    return missing
 
 
 def _quoted(word: str) -> str:

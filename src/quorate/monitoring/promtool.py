@@ -17,6 +17,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.monitoring.promql import duration
 from quorate.monitoring.rule_engine import EngineResult, EngineTask, FiringAlert
 from quorate.system.parallel import cores
+from quorate.system.program_log import log_start
 
 CHECKOUT = Path(__file__).parents[3]
 FOLDERS = (Path(".tools/bin"), CHECKOUT / ".tools" / "bin")
@@ -91,7 +92,8 @@ class Promtool:
     def _run(self, *words: str, folder: str) -> subprocess.CompletedProcess[str]:
         # Its databases go with the folder, also after Ctrl-C. With less garbage collection it takes a third less time.
         env = {"GOGC": "400", "GOMAXPROCS": "1", **os.environ, "TMPDIR": folder}
-        return subprocess.run(
+        log_exit = log_start(self._program, *words)
+        done = subprocess.run(
             [self._program, *words],
             cwd=folder,
             env=env,
@@ -101,6 +103,8 @@ class Promtool:
             encoding="utf-8",
             check=False,
         )
+        log_exit(done.returncode)
+        return done
 
 
 def _json(data: Obj) -> str:

@@ -1,5 +1,6 @@
 """Ask running members how they are, through pods/exec and port-forwards."""
 
+import logging
 import re
 import time
 from collections import defaultdict
@@ -24,6 +25,8 @@ from quorate.software.templates import TemplateError
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ClusterError, status_message
 from quorate.system.threads import map_in_threads
+
+log = logging.getLogger(__name__)
 
 Send = Callable[[str, str, Request, float], Reply]
 """(namespace, pod, request, seconds) -> its reply. It is called from several threads."""
@@ -72,6 +75,7 @@ class Members:
         pods = [(member.workload.recognised.software, pod) for member, pod in members if pod]
         for pause in (*PAUSES, None):
             for (_, pod), answer in zip(pods, self._round(pods), strict=True):
+                log.debug("member %s/%s -> %s", *_key(pod), answer.state or answer.failure)
                 answers[_key(pod)].append(answer)
             groups = (GroupStatus(one, answers) for one in applications)
             again = {_key(m.pod) for g in groups if g.needs_another_round for m in g.members if m.pod and m.state}
@@ -93,7 +97,7 @@ class Members:
             for request in requests_for(software, query, pod, limit, variables):
                 if reason := _why_not_running(pod, request.container):
                     return Reply("not-running", stderr=reason)
-                reply = self.send(namespace_of(pod), name_of(pod), request, deadline - time.monotonic())
+                reply = self._send(pod, request, deadline)
                 if (
                     isinstance(request, Connect)
                     and request.unless
@@ -109,6 +113,16 @@ class Members:
         except TemplateError as error:
             return Reply("unreadable", stderr=f"the query for {software.name} is invalid: {error}")
         return failed
+
+    def _send(self, pod: Obj, request: Request, deadline: float) -> Reply:
+        """The text of a reply is not logged: it may quote the server's configuration."""
+        started = time.monotonic()
+        reply = self.send(namespace_of(pod), name_of(pod), request, deadline - started)
+        way = f"port {request.port}{request.path}" if isinstance(request, Connect) else f"exec in {request.container}"
+        errors = f" ({sanitize(reply.stderr).strip()[:300]})" if reply.stderr else ""
+        seconds = time.monotonic() - started
+        log.debug("query of %s/%s by %s -> %s in %.3f s%s", *_key(pod), way, reply.outcome, seconds, errors)
+        return reply
 
     def act(
         self,

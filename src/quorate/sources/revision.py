@@ -15,6 +15,7 @@ from typing import IO
 from quorate.errors import UsageError
 from quorate.model.command import Command
 from quorate.sources.manifests.programs import locate
+from quorate.system.program_log import log_start
 
 SETTINGS = ("-c", "core.fsmonitor=false", "-c", "protocol.allow=never")
 """The first could name a program. The second keeps a partial clone from fetching."""
@@ -125,6 +126,7 @@ def _git(root: Path, *arguments: str, given: str = "", output: IO[bytes] | int =
     """Return what Git prints. Raises GitError."""
     # Within a hook, variables such as GIT_DIR would select another repository.
     kept = {key: value for key, value in os.environ.items() if not key.startswith("GIT_") or "CONFIG" in key}
+    log_exit = log_start("git", *arguments)
     done = subprocess.run(
         [locate("git"), "-C", str(root), *SETTINGS, *arguments],
         input=given.encode(),
@@ -133,6 +135,7 @@ def _git(root: Path, *arguments: str, given: str = "", output: IO[bytes] | int =
         env=kept | {"GIT_OPTIONAL_LOCKS": "0", "GIT_NO_LAZY_FETCH": "1", "GIT_ALLOW_PROTOCOL": ""},
         check=False,
     )
+    log_exit(done.returncode)
     if done.returncode:
         raise GitError(f"git {arguments[0]}: " + done.stderr.decode(errors="replace").strip().partition("\n")[0])
     return os.fsdecode(done.stdout or b"")

@@ -4,7 +4,9 @@ urllib3 and ssl are imported when they are used: most commands that may make req
 """
 
 import ipaddress
+import logging
 import os
+import time
 from typing import TYPE_CHECKING, Any
 from urllib.parse import unquote, urlsplit
 
@@ -16,6 +18,8 @@ if TYPE_CHECKING:
     import socket
 
     import urllib3
+
+log = logging.getLogger(__name__)
 
 KEPT_CONNECTIONS = 32
 """Idle connections that are kept: a reflector has one for each resource."""
@@ -68,15 +72,20 @@ def open_socket(server: str, proxy: str, timeout: float) -> "socket.socket":
 def request(pool: "urllib3.PoolManager", method: str, url: str, **options: Any) -> "urllib3.BaseHTTPResponse":
     """Send one request, without retries or redirects. `options` are urllib3's.
 
-    Raises NoResponseError, whose message never contains the URL, which may be a secret.
+    Raises NoResponseError, whose message never contains the URL, which may be a secret. The log has only its host.
     """
     import urllib3
 
     headers = {"User-Agent": USER_AGENT, **options.pop("headers", {})}
+    host = url.partition("://")[2].partition("/")[0].partition("?")[0].rpartition("@")[2]
+    started = time.monotonic()
     try:
-        return pool.request(method, url, headers=headers, retries=False, redirect=False, **options)
+        response = pool.request(method, url, headers=headers, retries=False, redirect=False, **options)
     except (urllib3.exceptions.HTTPError, OSError) as error:
+        log.debug("%s to %s -> %s in %.3f s", method, host, failure_reason(error), time.monotonic() - started)
         raise NoResponseError(failure_reason(error)) from None
+    log.debug("%s to %s -> %d in %.3f s", method, host, response.status, time.monotonic() - started)
+    return response
 
 
 def json_of(response: "urllib3.BaseHTTPResponse") -> Any:

@@ -11,6 +11,7 @@ from functools import partial
 from pathlib import Path
 from typing import IO
 
+from quorate.system.program_log import log_start
 from quorate.system.signals import handle_signals
 
 
@@ -33,6 +34,7 @@ class ChildProcess:
         if not self._turn.acquire(timeout=seconds):
             raise ChildError("an earlier one is still running")
         try:
+            log_exit = log_start(*self._command)
             with self._start() as process:
                 try:
                     output, errors = process.communicate(given, seconds)
@@ -42,6 +44,7 @@ class ChildProcess:
                     process.kill()
         finally:
             self._turn.release()
+        log_exit(process.returncode)
         if process.returncode:
             last = errors.decode(errors="replace").strip().rpartition("\n")[2]
             raise ChildError("it was stopped" if self._closed else last or f"it ended with code {process.returncode}")
@@ -78,6 +81,7 @@ async def run_command(command: Sequence[str], environment: dict[str, str], stdou
 
     Raises OSError if it cannot be started. If cancelled, it terminates the command and waits for it.
     """
+    log_exit = log_start(*command)
     process = await asyncio.create_subprocess_exec(*command, env={**os.environ, **environment}, stdout=stdout)
     with handle_signals(FORWARDED, partial(_forward, process)):
         try:
@@ -86,6 +90,7 @@ async def run_command(command: Sequence[str], environment: dict[str, str], stdou
             process.terminate()
             await process.wait()
             raise
+    log_exit(code)
     return code if code >= 0 else 128 - code
 
 

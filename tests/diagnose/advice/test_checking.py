@@ -40,7 +40,7 @@ def client_of(cluster: ScenarioCluster, refusal: tuple[int, str] | None = None) 
         status, data = WorldTransport(cluster.world).request(method, path, query, headers["Content-Type"], body)
         return SimpleNamespace(status=status, data=data)
 
-    return SimpleNamespace(connection=SimpleNamespace(request=request))
+    return SimpleNamespace(connection=SimpleNamespace(request=request), page_size=0)
 
 
 @pytest.fixture

@@ -13,6 +13,7 @@ from quorate.diagnose.request import DiagnosisRequest
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ApiConnection, ClusterError
 from quorate.sources.cluster.credentials import Credential, Credentials
+from quorate.sources.cluster.retries import MAX_RETRIES
 
 POD = {
     "metadata": {"name": "web", "namespace": "shop", "uid": "1"},
@@ -89,8 +90,8 @@ def test_a_server_that_never_responds_ends_the_diagnosis(
 def test_a_busy_server_is_asked_again(cluster: ClusterClient, monkeypatch: pytest.MonkeyPatch) -> None:
     waits: list[float] = []
     monkeypatch.setattr(time, "sleep", waits.append)
-    monkeypatch.setattr(Server, "busy", {"pods": 1, "events": 9})
+    monkeypatch.setattr(Server, "busy", {"pods": 1, "events": 99})
     found = diagnose_cluster(cluster, DiagnosisRequest())
     assert [d.label for d in found.diagnoses] == ["Pod/web"]
     assert "events in shop: 429" in {u.text() for u in found.evidence.unread}
-    assert waits == [1.0, 1.0, 1.0]
+    assert waits == [1.0] * (1 + MAX_RETRIES)

@@ -142,6 +142,16 @@ def test_a_handshake_that_drips_or_is_not_http_fails_and_its_socket_is_closed(se
         thread.join()
 
 
+def test_a_stream_is_opened_again_if_nothing_has_run():
+    refusals = [web.Response(status=429, headers={"Retry-After": "0"}), web.Response(status=500, text="broken")]
+
+    async def handler(http):
+        return refusals.pop(0)
+
+    with serving(handler) as connection:
+        assert streams.send(connection, "prod", "db-0", ASK, 60) == Reply("unreachable", stderr="broken")
+
+
 def test_an_expired_token_is_no_missing_permission_and_is_replaced():
     seen, tokens = [], iter(("old", "new"))
 
@@ -151,5 +161,5 @@ def test_an_expired_token_is_no_missing_permission_and_is_replaced():
 
     with serving(handler) as served:
         connection = ApiConnection(served.server, Credentials(lambda: Credential(next(tokens))))
-        replies = {streams.send(connection, "prod", "db-0", ASK, 60) for _ in range(2)}
+        replies = {streams.send(connection, "prod", "db-0", ASK, 60)}
     assert (seen, replies) == (["old", "new"], {Reply("unreachable", stderr=UNAUTHORIZED)})

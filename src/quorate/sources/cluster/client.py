@@ -1,14 +1,15 @@
 """Requests that read a live cluster. It never writes.
 
-At most MAX_REQUESTS requests are made, unless the user allows more.
+At most MAX_REQUESTS requests are made, unless the user allows more. The pages and retries of a request count as one.
 The evidence names those that fail or exceed the limit (reader.py).
 """
 
 import re
-import time
 from collections.abc import Iterator, Sequence
+from functools import partial
 from pathlib import Path
 from typing import Any
+from urllib.parse import urlencode
 
 import orjson
 
@@ -18,8 +19,6 @@ from quorate.kube.clock import Instant
 from quorate.model.evidence import NOT_SERVED
 from quorate.model.redaction import SecretValues
 from quorate.sources.cluster.connection import (
-    CONNECT_TIMEOUT,
-    READ_TIMEOUT,
     UNAUTHORIZED,
     ApiConnection,
     ClusterError,
@@ -28,16 +27,15 @@ from quorate.sources.cluster.connection import (
     read_error,
     status_message,
 )
+from quorate.sources.cluster.paging import PAGE_SIZE, list_in_pages
+from quorate.sources.cluster.retries import TOO_MANY_REQUESTS
 
 Lines = list[str]
-Objs = list[Obj]
 
 MAX_REQUESTS = 25
 LOG_LINES, LOG_BYTES = 200, 128 << 10
 MAX_FAILED = 3
 """After this many failed requests, no more are made."""
-RETRIES, MAX_WAIT = 2, 5.0
-"""How often a throttled request is retried, and the maximum wait in seconds each time."""
 AGGREGATED_DISCOVERY = ",".join(
     f"application/json;g=apidiscovery.k8s.io;v={version};as=APIGroupDiscoveryList" for version in ("v2", "v2beta1")
 )
@@ -68,7 +66,10 @@ class ClusterClient:
         self.requests, self.max_requests = 0, MAX_REQUESTS
         self._failed = 0
         self._custom: list[APIResource] | RequestError | None = None
-        self.timeouts = (CONNECT_TIMEOUT, READ_TIMEOUT)
+        self.timeouts: tuple[float, float] | None = None
+        """Seconds for a connection and for a response, if they are not those of the connection."""
+        self.page_size = PAGE_SIZE
+        """Objects in one response, also for writers that are created afterwards; 0: all."""
 
     def begin(self) -> None:
         """Begin a diagnosis: the limits apply to each."""
@@ -92,7 +93,8 @@ class ClusterClient:
             raise RequestError(NOT_SERVED)
         if kind.namespaced:
             self._check_namespace(namespace)
-        items = self._items(self._request(path_of(kind, namespace)))
+        self._count_request()
+        items = list_in_pages(partial(self._page, path_of(kind, namespace)), self.page_size).items
         for item in items:
             # Items of a list have neither kind nor apiVersion.
             item["kind"], item["apiVersion"] = kind.kind, kind.api_version
@@ -142,14 +144,15 @@ class ClusterClient:
             raise self._custom
         return self._custom
 
-    def _items(self, body: bytes) -> "Objs":
+    def _page(self, path: str, query: dict[str, str]) -> Obj:
+        body = self._get(f"{path}?{urlencode(query)}" if query else path)
         try:
             content = orjson.loads(body)
         except orjson.JSONDecodeError:
             content = None
         if not isinstance(content, dict) or not isinstance(content.get("items") or [], list):
             raise ClusterError(f"{self.source}: {NOT_KUBERNETES}")
-        return content.get("items") or []
+        return content
 
     def log(self, namespace: str, pod: str, container: str, previous: bool) -> Lines:
         """Return the last LOG_LINES of a container's log, cut after LOG_BYTES whatever the kubelet sends. Raises RequestError."""
@@ -163,12 +166,27 @@ class ClusterClient:
             raise RequestError(f"only the namespace {self.only_namespace} may be read")
 
     def _request(self, path: str, headers: dict[str, str] | None = None, max_bytes: int | None = None) -> bytes:
+        self._count_request()
+        return self._get(path, headers, max_bytes)
+
+    def _count_request(self) -> None:
         if self.requests_left <= 0:
             raise RequestError(f"skipped: at most {self.max_requests} requests are made")
         if self._failed >= MAX_FAILED:
             raise RequestError("skipped: earlier requests timed out")
         self.requests += 1
-        response = self._response(path, headers, max_bytes)
+
+    def _get(self, path: str, headers: dict[str, str] | None = None, max_bytes: int | None = None) -> bytes:
+        """Raises RequestError; ClusterError if the server has never responded, or rejects the user."""
+        try:
+            response = self.connection.request(
+                "GET", path, headers=headers, timeouts=self.timeouts, max_bytes=max_bytes
+            )
+        except NoResponseError as error:
+            self._failed += 1
+            if self._failed == MAX_FAILED == self.requests:
+                raise
+            raise RequestError(error.reason) from None
         body: bytes = response.data or b""  # urllib3 has None for an empty one, such as a log without lines
         if response.status == 200:
             return body
@@ -176,34 +194,9 @@ class ClusterClient:
             raise ClusterError(f"{self.source}: {UNAUTHORIZED}")
         if response.status == 403 and '"system:anonymous"' in status_message(body):
             raise ClusterError(f"{self.source}: {ANONYMOUS}")
+        if response.status == TOO_MANY_REQUESTS or "Retry-After" in response.headers:
+            self._failed += 1
         raise read_error(response.status, body)
-
-    def _response(self, path: str, headers: dict[str, str] | None, max_bytes: int | None) -> Any:
-        """Raises RequestError if the server does not respond, and ClusterError if it never did."""
-        for left in range(RETRIES, -1, -1):
-            try:
-                response = self.connection.request(
-                    "GET", path, headers=headers, timeouts=self.timeouts, max_bytes=max_bytes
-                )
-            except NoResponseError as error:
-                self._failed += 1
-                if self._failed == MAX_FAILED == self.requests:
-                    raise
-                raise RequestError(error.reason) from None
-            wait = _wait(response)
-            if not wait:
-                break
-            if not left:
-                self._failed += 1
-                break
-            time.sleep(wait)
-        return response
-
-
-def _wait(response: Any) -> float:
-    """Return the server's Retry-After in seconds; 0 if there is none."""
-    later = str(response.headers.get("Retry-After") or "")
-    return min(float(later), MAX_WAIT) if response.status in (429, 503) and later.isdecimal() else 0.0
 
 
 def _custom_resources(discovery: Obj) -> Iterator[APIResource]:

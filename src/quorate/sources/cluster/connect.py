@@ -1,23 +1,30 @@
 """Connect to a cluster by kubeconfig, as kubectl does, or as the service account of a pod."""
 
+import logging
 import os
+from dataclasses import replace
 from pathlib import Path
 from urllib.parse import quote
 
 from quorate.kube.suggestions import nearest
+from quorate.model.request_options import NO_OPTIONS, RequestOptions
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ApiConnection, ClusterError
 from quorate.sources.cluster.kubeconfig import Entry, Kubeconfig, load_kubeconfig, user_credentials
 
+log = logging.getLogger(__name__)
+
 SERVICE_ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 
 
-def connect(kubeconfig: Path | None = None, context: str | None = None) -> ClusterClient:
+def connect(
+    kubeconfig: Path | None = None, context: str | None = None, options: RequestOptions = NO_OPTIONS
+) -> ClusterClient:
     """Use `kubeconfig`, else $KUBECONFIG, else ~/.kube/config, else the pod's service account. Raises ClusterError."""
     name = _name(kubeconfig)
     files = [file for file in _files(name) if file.exists()]
     if not files and kubeconfig is None and os.environ.get("KUBERNETES_SERVICE_HOST"):
-        return _in_cluster()
+        return _in_cluster(options)
     if not files:
         raise ClusterError(f"no kubeconfig at {name}: set KUBECONFIG, or give --kubeconfig FILE")
     config = load_kubeconfig(files)
@@ -25,10 +32,9 @@ def connect(kubeconfig: Path | None = None, context: str | None = None) -> Clust
     cluster = _referred(config.clusters, chosen, "cluster")
     user = _referred(config.users, chosen, "user") if chosen.text("user") else Entry("no user", {}, chosen.file)
     namespace = chosen.text("namespace") or "default"
-    source = _server(cluster).partition("/token/")[
-        0
-    ]  # quorate sim up --http writes a secret there; reports name the source
-    client = ClusterClient(_connection(cluster, user), source, namespace, chosen.name)
+    connection = _connection(cluster, user, options)
+    log.debug("context %s of %s: server %s, user %s", chosen.name, chosen.file, connection.name, user.name)
+    client = ClusterClient(connection, connection.name, namespace, chosen.name)
     client.kubeconfigs = tuple(file.absolute() for file in files)
     client.context_fields = {"cluster": chosen.text("cluster"), "user": chosen.text("user")}
     return client
@@ -79,17 +85,28 @@ def _server(cluster: Entry) -> str:
     return server if "://" in server else f"{'https' if is_tls else 'http'}://{server}"
 
 
-def _connection(cluster: Entry, user: Entry) -> ApiConnection:
+def _connection(cluster: Entry, user: Entry, options: RequestOptions) -> ApiConnection:
     verify = not cluster.fields.get("insecure-skip-tls-verify")
-    return ApiConnection(
+    connection = ApiConnection(
         _server(cluster),
         user_credentials(user, cluster),
-        _headers(cluster, user),
+        _headers(cluster, _impersonating(user, options)),
         cluster.text("proxy-url"),
         authority=cluster.content("certificate-authority") if verify else b"",
         verify=verify,
         server_hostname=cluster.text("tls-server-name") or None,
     )
+    connection.request_timeout = options.timeout_seconds
+    return connection
+
+
+def _impersonating(user: Entry, options: RequestOptions) -> Entry:
+    """Return the user with the options in place of the kubeconfig's fields of the same name. Raises ClusterError."""
+    given = {"as": options.as_user, "as-uid": options.as_uid, "as-groups": list(options.as_groups)}
+    user = replace(user, fields=user.fields | {field: value for field, value in given.items() if value})
+    if (options.as_groups or options.as_uid) and not user.text("as"):
+        raise ClusterError("--as-group and --as-uid need a user: add --as USER")
+    return user
 
 
 def _headers(cluster: Entry, user: Entry) -> list[tuple[str, str]]:
@@ -104,7 +121,7 @@ def _headers(cluster: Entry, user: Entry) -> list[tuple[str, str]]:
     return headers
 
 
-def _in_cluster() -> ClusterClient:
+def _in_cluster(options: RequestOptions) -> ClusterClient:
     """Connect as the service account of the pod that this process runs in. The kubelet rotates its token."""
     if not (SERVICE_ACCOUNT / "token").is_file():
         raise ClusterError(
@@ -118,4 +135,4 @@ def _in_cluster() -> ClusterClient:
         namespace = (SERVICE_ACCOUNT / "namespace").read_text(encoding="utf-8").strip()
     except OSError:
         namespace = "default"
-    return ClusterClient(_connection(cluster, user), "this cluster", namespace)
+    return ClusterClient(_connection(cluster, user, options), "this cluster", namespace)

@@ -1,9 +1,11 @@
-"""Send requests to an API server: TLS, proxies and credentials, over urllib3.
+"""Send requests to an API server: TLS, proxies, credentials, retries and the log, over urllib3.
 
 urllib3 and ssl are imported when they are used: most commands that may read a cluster read files.
 """
 
+import logging
 import threading
+import time
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -15,7 +17,8 @@ from quorate.errors import QuorateError
 from quorate.kube.clock import SECOND, Instant
 from quorate.model.evidence import FORBIDDEN, NOT_SERVED
 from quorate.sources.cluster.credentials import Credential, Credentials
-from quorate.system.http_client import USER_AGENT, open_socket, pool_manager
+from quorate.sources.cluster.retries import MAX_WAIT, Retries
+from quorate.system.http_client import USER_AGENT, failure_reason, open_socket, pool_manager
 from quorate.system.wall_clock import wall_microseconds
 
 if TYPE_CHECKING:
@@ -23,6 +26,8 @@ if TYPE_CHECKING:
     import ssl
 
     import urllib3
+
+log = logging.getLogger(__name__)
 
 CONNECT_TIMEOUT, READ_TIMEOUT = 5.0, 30.0
 """Seconds to wait for a connection, and for a response."""
@@ -92,7 +97,12 @@ class ApiConnection:
         self.server_time: Instant = 0
         self.clock_offset = 0
         self.is_simulated = False
-        """Whether the last response came from Quorate's simulator."""
+        """Whether the last successful response came from Quorate's simulator."""
+        self.request_timeout: float | None = None
+        """Seconds of --request-timeout, in place of READ_TIMEOUT; 0: no limit. It does not apply to watches."""
+        self.max_retry_wait = MAX_WAIT
+        """Seconds that one request waits for its retries, in total."""
+        self._has_responded = False
         self._credentials, self._headers, self._proxy = credentials, headers, proxy
         self._server_hostname = tls.pop("server_hostname", None)
         self._tls = tls
@@ -109,47 +119,96 @@ class ApiConnection:
         headers: Mapping[str, str] | None = None,
         body: bytes | None = None,
         *,
-        timeouts: tuple[float, float] = (CONNECT_TIMEOUT, READ_TIMEOUT),
+        timeouts: tuple[float, float] | None = None,
         streamed: bool = False,
         max_bytes: int | None = None,
     ) -> "urllib3.BaseHTTPResponse":
         """Return the response, whatever its status. Raises ClusterError if there is none.
 
         It is a NoResponseError if other requests may have one. What the body has beyond `max_bytes` is not read.
+        The request is repeated with a renewed credential after a 401, and as retries.py allows. `timeouts` are the seconds
+        for the connection and for the response, if they are not the usual ones.
         """
+        target = path + (f"?{urlencode(query)}" if query else "")
+        timeout = self._timeout(timeouts, streamed=streamed)
+        max_wait = min(self.max_retry_wait, self.request_timeout or self.max_retry_wait)
+        retries = Retries(method, path, is_dry_run="dryRun" in (query or {}), max_wait=max_wait)
+        may_renew = True
+        while True:
+            credential = self._credentials.get()
+            started = time.monotonic()
+            try:
+                response = self._pool_for(credential).request(
+                    method,
+                    self.server + target,
+                    headers=self._headers_for(credential, headers or {}),
+                    body=body,
+                    timeout=timeout,
+                    retries=False,
+                    preload_content=not streamed and max_bytes is None,
+                )
+                if max_bytes is not None:
+                    response = _truncated(response, max_bytes)
+                refusal = (response.data or b"") if response.status >= 400 else b""
+            except Exception as error:  # urllib3 and ssl raise many types; each means that there is no response
+                log_request(method, target, f"{type(error).__name__} ({failure_reason(error)})", started)
+                if self._waits_to_reconnect(error, retries):
+                    continue
+                raise self._error_of(error, timeout) from None
+            log_request(method, target, response.status, started)
+            self._note_response(response)
+            if response.status == 403 and "cannot impersonate" in status_message(refusal):
+                raise ClusterError(f"{self.name}: {status_message(refusal)}; check --as, --as-group and --as-uid")
+            if response.status == 401 and may_renew and self.renew(credential):
+                may_renew = False
+            elif not retries.after_response(response.status, response.headers, refusal):
+                return response
+
+    @property
+    def name(self) -> str:
+        """The server's address for messages, without the secret that `quorate sim up --http` puts in its path."""
+        return self.server.partition("/token/")[0]
+
+    def _timeout(self, timeouts: tuple[float, float] | None, *, streamed: bool) -> "urllib3.Timeout":
         import urllib3
 
-        credential = self._credentials.get()
-        sent = urllib3.HTTPHeaderDict({"Accept": "application/json", "User-Agent": USER_AGENT, **(headers or {})})
-        sent.extend(self._headers)
+        connect, read = timeouts or (CONNECT_TIMEOUT, READ_TIMEOUT)
+        if streamed or self.request_timeout is None:
+            return urllib3.Timeout(connect=connect, read=read)
+        limit = self.request_timeout or None
+        if timeouts is not None:  # the shorter one counts
+            limit = min(read, limit or read)
+        return urllib3.Timeout(connect=limit, read=limit)
+
+    def _headers_for(self, credential: Credential, own: Mapping[str, str]) -> "urllib3.HTTPHeaderDict":
+        import urllib3
+
+        headers = urllib3.HTTPHeaderDict({"Accept": "application/json", "User-Agent": USER_AGENT, **own})
+        headers.extend(self._headers)
         if credential.authorization:
-            sent["Authorization"] = credential.authorization
-        try:
-            if self._pool is None or credential.certificate != self._certificate:
-                self._pool, self._certificate = self._new_pool(credential.certificate), credential.certificate
-            response = self._pool.request(
-                method,
-                self.server + path + (f"?{urlencode(query)}" if query else ""),
-                headers=sent,
-                body=body,
-                timeout=urllib3.Timeout(connect=timeouts[0], read=timeouts[1]),
-                retries=False,
-                preload_content=not streamed and max_bytes is None,
-            )
-            if max_bytes is not None:
-                with response as whole:
-                    response = urllib3.HTTPResponse(whole.read(max_bytes), whole.headers, whole.status)
-        except (urllib3.exceptions.ReadTimeoutError, urllib3.exceptions.ProtocolError) as error:
-            late = isinstance(error, urllib3.exceptions.ReadTimeoutError)
-            reason = f"no response within {timeouts[1]:g} s" if late else "the server closed the connection"
-            raise NoResponseError(f"{self.server}: {describe_failure(error)}", reason) from None
-        except Exception as error:  # urllib3 and ssl raise many types; each means that there is no response
-            raise ClusterError(f"{self.server}: {describe_failure(error)}") from None
-        if response.status == 401:
-            self._credentials.reject(credential)
-        self._note_time(response.headers.get("Date"))
-        self.is_simulated = "X-Quorate-Simulated" in response.headers
-        return response
+            headers["Authorization"] = credential.authorization
+        return headers
+
+    def _waits_to_reconnect(self, error: Exception, retries: Retries) -> bool:
+        """A server that has responded before may be restarting; otherwise its address is more likely wrong."""
+        from urllib3.exceptions import NewConnectionError, ProtocolError
+
+        if isinstance(error, NewConnectionError):
+            return self._has_responded and retries.after_connection_error(was_sent=False)
+        return isinstance(error, ProtocolError) and retries.after_connection_error(was_sent=True)
+
+    def _error_of(self, error: Exception, timeout: "urllib3.Timeout") -> ClusterError:
+        from urllib3.exceptions import ProtocolError, ReadTimeoutError
+
+        message = f"{self.name}: {describe_failure(error)}"
+        if isinstance(error, ReadTimeoutError) and timeout.read_timeout:
+            reason = f"no response within {timeout.read_timeout:g} s"
+            if timeout.read_timeout == self.request_timeout:
+                message = f"{self.name}: {reason}: try a longer --request-timeout"
+            return NoResponseError(message, reason)
+        if isinstance(error, ProtocolError):
+            return NoResponseError(message, "the server closed the connection")
+        return ClusterError(message)
 
     def open_socket(self, timeout: float) -> "tuple[socket.socket, list[str], Credential]":
         """Return a new connection for a request that is upgraded, that request's header lines, and the credential in them.
@@ -169,19 +228,30 @@ class ApiConnection:
         except TimeoutError:
             raise
         except (OSError, ValueError) as error:
-            raise ClusterError(f"{self.server}: {describe_failure(error)}") from None
+            raise ClusterError(f"{self.name}: {describe_failure(error)}") from None
         return opened, [f"{name}: {value}" for name, value in headers if value], credential
 
-    def reject(self, credential: Credential) -> None:
-        """Obtain another one for the next request: the server has answered 401."""
-        self._credentials.reject(credential)
+    def renew(self, rejected: Credential) -> bool:
+        """Replace a credential that the server has answered with 401. Return whether the new one differs. Raises ClusterError."""
+        is_new = self._credentials.renew(rejected)
+        log.debug("the login was rejected, and %s", "has been renewed" if is_new else "there is no other")
+        return is_new
 
-    def _new_pool(self, certificate: tuple[bytes, bytes] | None) -> "urllib3.PoolManager":
-        context = tls_context(**self._tls, certificate=certificate) if self.server.startswith("https") else None
-        return pool_manager(self.server, self._proxy, ssl_context=context, server_hostname=self._server_hostname)
+    def _pool_for(self, credential: Credential) -> "urllib3.PoolManager":
+        certificate = credential.certificate
+        if self._pool is None or certificate != self._certificate:
+            context = tls_context(**self._tls, certificate=certificate) if self.server.startswith("https") else None
+            self._pool = pool_manager(
+                self.server, self._proxy, ssl_context=context, server_hostname=self._server_hostname
+            )
+            self._certificate = certificate
+        return self._pool
 
-    def _note_time(self, date: str | None) -> None:
-        if date:
+    def _note_response(self, response: "urllib3.BaseHTTPResponse") -> None:
+        self._has_responded = True
+        if response.status < 400:  # an error may be a proxy's
+            self.is_simulated = "X-Quorate-Simulated" in response.headers
+        if date := response.headers.get("Date"):
             try:
                 from email.utils import parsedate_to_datetime
 
@@ -189,6 +259,18 @@ class ApiConnection:
             except ValueError:
                 return
             self.clock_offset = self.server_time - wall_microseconds()
+
+
+def log_request(method: str, target: str, outcome: int | str, started: float) -> None:
+    """Log a request that was sent at `started` (time.monotonic). Headers and bodies are never logged."""
+    log.debug("%s %s -> %s in %.3f s", method, target, outcome, time.monotonic() - started)
+
+
+def _truncated(response: "urllib3.BaseHTTPResponse", max_bytes: int) -> "urllib3.HTTPResponse":
+    import urllib3
+
+    with response:
+        return urllib3.HTTPResponse(response.read(max_bytes), response.headers, response.status)
 
 
 def tls_context(

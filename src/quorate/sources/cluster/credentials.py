@@ -39,8 +39,10 @@ class Credentials:
                 held = self._credential = self._obtain()
             return held
 
-    def reject(self, credential: Credential) -> None:
-        """Obtain another one for the next request: the server has answered 401."""
+    def renew(self, rejected: Credential) -> bool:
+        """Replace a credential that the server has answered with 401. Return whether the new one differs. Raises ClusterError."""
         with self._lock:
-            if self._credential is credential:
+            if self._credential is rejected:  # else another thread has replaced it
                 self._credential = None
+        new = self.get()
+        return new.authorization != rejected.authorization or new.certificate != rejected.certificate

@@ -22,6 +22,7 @@ from quorate.sources.cluster.connection import ClusterError, describe_failure, t
 from quorate.sources.cluster.credentials import EXPIRY_MARGIN, Credential, Credentials
 from quorate.system.files import replace_file
 from quorate.system.http_client import pool_manager
+from quorate.system.program_log import log_start
 
 # Load kubeconfigs as kubectl does: files are merged, the first entry of a name counts, and paths are relative to their file.
 
@@ -151,6 +152,7 @@ class ExecPlugin:
         """Run the plugin. Raises ClusterError."""
         # Its prompts, such as the URL of a login page, must be visible at once.
         errors = None if sys.stderr is not None and sys.stderr.isatty() else subprocess.PIPE
+        log_exit = log_start(self._command)  # its arguments may be credentials
         try:
             done = subprocess.run(
                 [self._command, *self._arguments],
@@ -165,6 +167,7 @@ class ExecPlugin:
             raise self._error(f"{self._command} is not installed", hint or "install it, or correct PATH") from None
         except OSError as error:
             raise self._error(f"cannot run {self._command}: {error.strerror}") from None
+        log_exit(done.returncode)
         if done.returncode:
             message = " ".join((done.stderr or b"").decode("utf-8", "replace").split())[-300:]
             raise self._error(f"{self._command} failed with exit code {done.returncode}{message and f': {message}'}")

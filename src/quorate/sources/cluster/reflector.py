@@ -24,14 +24,14 @@ from quorate.kube.volume_snapshots import SNAPSHOTS
 from quorate.model.external_owners import LAST_APPLIED
 from quorate.simulator.loop import Backoff
 from quorate.sources.cluster.client import ClusterClient, path_of
-from quorate.sources.cluster.connection import CONNECT_TIMEOUT, READ_TIMEOUT, ClusterError, RequestError, read_error
+from quorate.sources.cluster.connection import CONNECT_TIMEOUT, ClusterError, RequestError, read_error
+from quorate.sources.cluster.paging import list_in_pages
 from quorate.sources.cluster.writer import EXTERNAL, JSON
+from quorate.system.http_client import json_of
 from quorate.system.wall_clock import wall_microseconds
 
 # Lists and watches a live cluster, and reads its clock. It never writes.
 
-PAGE = 500
-"""Objects per list request."""
 WATCH_SECONDS = 240
 """Seconds after which the server ends a watch. A longer silence means that the connection is dead."""
 METADATA_ONLY = frozenset({"secrets", "configmaps"})
@@ -93,19 +93,15 @@ class ListWatch:
 
     def list(self, kind: APIResource) -> tuple[list[Obj], str]:
         """Return all objects of a kind, and the resourceVersion from which to watch."""
-        found: list[Obj] = []
-        query = {"limit": str(PAGE)}
-        while True:
-            response = self._request(path_of(kind, self.namespace), query, _accept(kind, "List"))
-            try:
-                answer = orjson.loads(response.data)
-                meta = answer["metadata"]
-            except (ValueError, KeyError, TypeError):
-                raise ClusterError(f"{self.cluster.source}: its response is not a list") from None
-            found += answer.get("items") or ()
-            if not meta.get("continue"):
-                return found, str(meta.get("resourceVersion") or "0")
-            query = {"limit": str(PAGE), "continue": meta["continue"]}
+
+        def page(query: dict[str, str]) -> Obj:
+            content = json_of(self._request(path_of(kind, self.namespace), query, _accept(kind, "List")))
+            if not isinstance(content, dict) or "metadata" not in content:
+                raise ClusterError(f"{self.cluster.source}: its response is not a list")
+            return content
+
+        listing = list_in_pages(page, self.cluster.page_size)
+        return listing.items, listing.version
 
     def watch(self, kind: APIResource, version: str) -> WatchStream:
         """Watch a kind from resourceVersion `version`."""
@@ -133,7 +129,7 @@ class ListWatch:
         return wall_microseconds() + (offset if abs(offset) > 2 * SECOND else 0)
 
     def _request(self, path: str, query: dict[str, str], accept: str, *, streamed: bool = False) -> Any:
-        timeouts = (CONNECT_TIMEOUT, WATCH_SECONDS + 30 if streamed else READ_TIMEOUT)
+        timeouts = (CONNECT_TIMEOUT, WATCH_SECONDS + 30) if streamed else None
         response = self.cluster.connection.request(
             "GET", path, query, {"Accept": accept}, timeouts=timeouts, streamed=streamed
         )

@@ -20,7 +20,8 @@ from urllib3.util.ssltransport import SSLTransport
 
 from quorate.model.status.answers import Outcome, Reply
 from quorate.model.status.calls import Connect, Exec, Request
-from quorate.sources.cluster.connection import UNAUTHORIZED, ApiConnection, ClusterError, status_message
+from quorate.sources.cluster.connection import UNAUTHORIZED, ApiConnection, ClusterError, log_request, status_message
+from quorate.sources.cluster.retries import Retries
 
 PROTOCOL = "v4.channel.k8s.io"
 STDIN, STDOUT, STDERR, RESULT = 0, 1, 2, 3
@@ -119,20 +120,9 @@ class _Stream:
 @contextmanager
 def _open(connection: ApiConnection, path: str, query: Sequence[tuple[str, str]], deadline: float) -> Iterator[_Stream]:
     """Raises _StreamError. Until the stream is open the member has not been asked, so a delay is not its timeout."""
-    url = f"ws{connection.server.removeprefix('http')}{path}?{urlencode(query)}"
-    stream = websocket.WebSocket(skip_utf8_validation=True)
-    with ExitStack() as stack:
+    with ExitStack() as sockets:
         try:
-            opened, headers, credential = connection.open_socket(_seconds_until(deadline))
-            limited = _LimitedSocket(stack.enter_context(opened), deadline)
-            # The socket is not opened again for a redirect, so the credentials reach no other host.
-            stream.connect(
-                url, socket=limited, header=headers, subprotocols=[PROTOCOL], suppress_origin=True, redirect_limit=0
-            )
-        except websocket.WebSocketBadStatusException as error:
-            if error.status_code == 401:
-                connection.reject(credential)
-            raise _refusal(error.status_code, error.resp_body or b"") from None
+            stream = _upgrade(connection, path, query, deadline, sockets)
         except (TimeoutError, websocket.WebSocketTimeoutException):
             raise _StreamError("unreachable", "the API server or the kubelet did not respond in time") from None
         except (ClusterError, OSError, ValueError, IndexError, websocket.WebSocketException) as error:
@@ -140,9 +130,39 @@ def _open(connection: ApiConnection, path: str, query: Sequence[tuple[str, str]]
         yield _Stream(stream)
 
 
+def _upgrade(
+    connection: ApiConnection, path: str, query: Sequence[tuple[str, str]], deadline: float, sockets: ExitStack
+) -> websocket.WebSocket:
+    """Open the WebSocket. After a 401 or a 429 nothing has run in the pod, so the request is repeated."""
+    url = f"ws{connection.server.removeprefix('http')}{path}?{urlencode(query)}"
+    # The member keeps half of the time, or a busy API server would make it look hung.
+    retries = Retries("GET", path, max_wait=_seconds_until(deadline) / 2)
+    may_renew = True
+    while True:
+        started = time.monotonic()
+        opened, headers, credential = connection.open_socket(_seconds_until(deadline))
+        limited = _LimitedSocket(sockets.enter_context(opened), deadline)
+        stream = websocket.WebSocket(skip_utf8_validation=True)
+        try:
+            # The socket is not opened again for a redirect, so the credentials reach no other host.
+            stream.connect(
+                url, socket=limited, header=headers, subprotocols=[PROTOCOL], suppress_origin=True, redirect_limit=0
+            )
+        except websocket.WebSocketBadStatusException as error:
+            log_request("GET", path, error.status_code, started)
+            body = error.resp_body or b""
+            if error.status_code == 401 and may_renew and connection.renew(credential):
+                may_renew = False
+            elif not retries.after_response(error.status_code, error.resp_headers or {}, body):
+                raise _refusal(error.status_code, body) from None
+        else:
+            log_request("GET", path, 101, started)
+            return stream
+
+
 def _refusal(code: int, body: bytes) -> _StreamError:
     message = status_message(body) or body.decode("utf-8", "replace") or f"HTTP {code}"
-    if code == 401:  # not "forbidden": no role helps, and the next request has new credentials
+    if code == 401:  # not "forbidden": no role helps
         return _StreamError("unreachable", UNAUTHORIZED)
     if code == 403:
         return _StreamError("forbidden", message.partition("is forbidden: ")[2] or message)

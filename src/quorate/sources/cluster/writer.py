@@ -13,8 +13,9 @@ from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.objects import metadata_of
 from quorate.kube.times import without_null_times
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
-from quorate.sources.cluster.client import ClusterClient, path_of
-from quorate.sources.cluster.connection import NOT_IN_DUMP, ClusterError, RequestError, status_message
+from quorate.sources.cluster.client import NOT_KUBERNETES, ClusterClient, path_of
+from quorate.sources.cluster.connection import NOT_IN_DUMP, UNAUTHORIZED, ClusterError, RequestError, status_message
+from quorate.sources.cluster.paging import PAGE_SIZE, list_in_pages
 
 Query = dict[str, str]
 Response = tuple[int, bytes]
@@ -63,8 +64,10 @@ class Transport(Protocol):
 class ClusterWriter:
     """Reads and writes objects. Methods raise RequestError. It never forces a deletion."""
 
-    def __init__(self, transport: Transport, manager: str = MANAGER) -> None:
-        self.transport, self.manager = transport, manager
+    def __init__(self, transport: Transport, manager: str = MANAGER, page_size: int = PAGE_SIZE) -> None:
+        self.transport = transport
+        self.manager = manager
+        self.page_size = page_size
 
     @property
     def now(self) -> Instant:
@@ -104,9 +107,15 @@ class ClusterWriter:
     def select(self, resource: str, namespace: str = "", **query: str) -> Sequence[Obj]:
         """Return the objects that match a `labelSelector` or a `fieldSelector`."""
         kind = _kind(resource)
-        found = _decode(*self.transport.request("GET", path_of(kind, namespace), query, "", b""), resource)
+
+        def page(position: Query) -> Obj:
+            return _decode(
+                *self.transport.request("GET", path_of(kind, namespace), query | position, "", b""), resource
+            )
+
+        items = list_in_pages(page, self.page_size).items
         # Items of a list have neither kind nor apiVersion.
-        return [{"kind": kind.kind, "apiVersion": kind.api_version, **item} for item in found.get("items") or ()]
+        return [{"kind": kind.kind, "apiVersion": kind.api_version, **item} for item in items]
 
     def send(self, do: Patch | Delete | Evict | Create, uid: str, version: str, dry_run: bool) -> Obj:
         """Send the action and return the resulting object. `uid` and `version` are preconditions unless ""."""
@@ -173,6 +182,8 @@ def _path(ref: ObjectRef) -> str:
 def _decode(code: int, body: bytes, resource: str = "") -> Obj:
     if code == 403 and status_message(body) == NOT_IN_DUMP:
         raise RequestError(f"cannot read {resource}: {NOT_IN_DUMP}", code)
+    if code == 401:
+        raise RequestError(UNAUTHORIZED, code)
     if not 200 <= code < 300:
         raise RequestError(
             f"the server refuses ({code}): {status_message(body) or body[:200].decode('utf-8', 'replace')}", code
@@ -180,7 +191,7 @@ def _decode(code: int, body: bytes, resource: str = "") -> Obj:
     try:
         content = orjson.loads(body) if body else {}
     except ValueError:
-        content = {}
+        raise RequestError(NOT_KUBERNETES) from None
     if not isinstance(content, dict):
         raise RequestError("the server's response is not a JSON object")
     return content
@@ -212,4 +223,4 @@ class ClusterTransport:
 
 
 def live_writer(cluster: ClusterClient, manager: str = MANAGER) -> ClusterWriter:
-    return ClusterWriter(ClusterTransport(cluster), manager)
+    return ClusterWriter(ClusterTransport(cluster), manager, cluster.page_size)

@@ -12,6 +12,7 @@ from quorate.errors import QuorateError
 from quorate.kube import go_yaml
 from quorate.model.fix import Fix
 from quorate.model.not_judged import NotJudged, Stateful
+from quorate.system.program_log import log_start
 
 if TYPE_CHECKING:
     from subprocess import Popen
@@ -120,6 +121,7 @@ def run(
     with TemporaryFile() as given, TemporaryFile() as errors:
         given.write(stdin)
         given.seek(0)
+        log_exit = log_start(*arguments)
         try:
             process = subprocess.Popen(
                 arguments,
@@ -133,6 +135,7 @@ def run(
         except (OSError, ValueError) as error:  # ValueError: a null byte in an argument
             raise RenderError(f"{name} cannot be started: {error}") from None
         output = _output(process, name, seconds)
+        log_exit(process.returncode)
         if process.returncode:
             errors.seek(0)
             raise RenderError(f"{name}: {_error_in(errors.read(1 << 20)) or f'exit code {process.returncode}'}")
