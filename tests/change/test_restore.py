@@ -1,6 +1,8 @@
 """Restore drills: the copy is isolated, its result noted, and whatever interrupts them, nothing is left and nothing else harmed."""
 
+import subprocess
 from dataclasses import replace
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -23,6 +25,8 @@ from quorate.simulator.nodes.csi.driver import DRIVER, FAULT
 from quorate.simulator.nodes.simulated.annotations import REGISTRY_DOWN
 from quorate.simulator.world import World, world_from_bytes
 from quorate.sources.cluster.connection import RequestError
+from quorate.sources.cluster.writer import ClusterWriter
+from quorate.sources.simulated import WorldTransport
 
 Obj = dict[str, Any]
 DRILL = restore.restore_namespace(NAMESPACE, NAME)
@@ -242,12 +246,11 @@ def test_nothing_is_restored_where_policies_are_not_enforced(backed_up: bytes) -
 @pytest.mark.parametrize(
     ("open_network", "reason"),
     [
+        (True, "timed out after 60s waiting until network isolation is verified: pod network-test is still Running"),
         (
-            True,
-            "timed out after 60s waiting until network isolation is verified: pod network-test is still Running; add "
-            "--no-network-test",
+            False,
+            "timed out after 60s waiting until the network isolation test can start: pod/network-listener: container test: ",
         ),
-        (False, "timed out after 60s waiting until the network isolation test can start: container test: "),
     ],
     ids=["the test finds a way out", "no image for the test"],
 )
@@ -273,7 +276,7 @@ def test_a_test_that_does_not_end_is_given_up_at_the_deadline(
 
 def test_a_failing_check_fails_the_drill_and_results_are_kept(backed_up: bytes) -> None:
     world = world_from_bytes(backed_up)
-    drill, backup = plan(world, test_image="")
+    drill, backup = plan(world)
     result = perform(drill, backup, Writer(world), lambda _: None, lambda _: "0 rows")
     assert isinstance(result, Result)
     assert result.summary.endswith(": 0 rows")
@@ -317,6 +320,7 @@ def test_the_copy_starts_like_a_member_and_touches_nothing_else(backed_up: bytes
     assert container["ports"] == [{"name": "sql", "containerPort": 5432, "protocol": "TCP"}]
     assert container["env"] == [{"name": "APP", "value": NAME}]
     assert not {"lifecycle", "hostNetwork", "priorityClassName"}.intersection(container, pod["spec"])
+    assert "podAntiAffinity" in pod["spec"]["affinity"]
     assert set(pod["metadata"]) == {"name", "namespace"}
     assert {"name": "shared", "emptyDir": {}} in pod["spec"]["volumes"]
     assert objects["ConfigMap/settings"]["data"] == objects["Secret/password"]["data"] == {"x": "Y29weQ=="}
@@ -418,3 +422,70 @@ def test_a_newer_backup_of_velero_is_restored_and_survives(backed_up: bytes, fil
     assert everything(world) == old
     assert velero.deleted_data == []
     assert world.reader.list("restores.velero.io") == []
+
+
+@pytest.mark.parametrize(
+    ("files", "code", "report"),
+    [
+        ({"data/lost+found/1": "x", "data/pgdata/.keep": ""}, restored_pod.EMPTY, ["data", "wal"]),
+        ({"wal/1": "x"}, 0, ["data"]),
+        ({"data/pgdata/PG_VERSION": "17", "wal/1": "x"}, 0, []),
+    ],
+)
+def test_the_inspection_finds_empty_volumes(
+    tmp_path: Path, files: dict[str, str], code: int, report: list[str]
+) -> None:
+    for name, content in {"report": "", "data/.empty": "", "wal/.empty": "", **files}.items():
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / name).write_text(content)
+    assert subprocess.call(["sh", "-c", restored_pod.INSPECT, "report", "data", "wal"], cwd=tmp_path) == code
+    assert (tmp_path / "report").read_text().splitlines() == [f"volume {name} is empty" for name in report]
+
+
+@pytest.mark.parametrize(
+    ("ended", "verdict", "reason"),
+    [
+        ({"exitCode": restored_pod.EMPTY}, "failed", "volumes are empty"),
+        ({"exitCode": 0, "message": "volume data is empty\n"}, "starts", "but volume data is empty"),
+        ({"exitCode": restored_pod.CONNECTED}, None, "does not enforce NetworkPolicies"),
+    ],
+)
+def test_a_passing_check_does_not_overrule_the_inspection(
+    backed_up: bytes, ended: Obj, verdict: str | None, reason: str
+) -> None:
+    class Inspected(Writer):
+        def read(self, ref: Any) -> Obj | None:
+            obj = super().read(ref)
+            if obj is None or ref != drill.pod:
+                return obj
+            first = {"name": obj["spec"]["initContainers"][0]["name"], "state": {"terminated": ended}}
+            return {**obj, "status": {**obj["status"], "initContainerStatuses": [first]}}
+
+    world = world_from_bytes(backed_up)
+    drill, backup = plan(world)
+    result = perform(drill, backup, Inspected(world), lambda _: None, lambda _: "")
+    assert getattr(result, "verdict", None) == verdict
+    assert reason in result.reason
+
+
+def test_a_snapshot_that_the_storage_has_lost_fails_at_once_although_it_says_ready(backed_up: bytes) -> None:
+    world = world_from_bytes(backed_up)
+    drill, backup = plan(world)
+    for ref, obj in drill.objects:
+        if ref.resource == CONTENTS:
+            obj["spec"]["source"]["snapshotHandle"] = "lost"
+    began = world.now
+    result = perform(drill, backup, ClusterWriter(WorldTransport(world)), lambda _: None)
+    assert result.verdict == "failed"
+    assert "can not find snapshot" in result.reason
+    assert world.now - began < 2 * MINUTE
+
+
+@pytest.mark.parametrize("why", ["terminating", "scaled away"])
+def test_the_newest_snapshot_is_not_always_the_newest_backup(backed_up: bytes, why: str) -> None:
+    world = world_from_bytes(backed_up)
+    if why == "terminating":
+        world.client().delete(SNAPSHOTS, NAMESPACE, "nightly-1")
+    else:
+        world.client().patch("statefulsets.apps", NAMESPACE, NAME, {"spec": {"replicas": 1}})
+    assert plan(world)[1].ordinal == 0

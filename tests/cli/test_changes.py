@@ -434,7 +434,7 @@ def test_what_a_dump_lacks_is_unknown(cluster: Cluster, offline: Run) -> None:
 
 def test_a_kept_restore_test_is_cleaned_up_but_not_by_a_dry_run(run: Run) -> None:
     words = ("claims", "restore-test", "sts/db", "-o", "json")
-    steps = ("--keep --yes --no-network-test", "--clean-up --dry-run", "--clean-up", "--clean-up")
+    steps = ("--keep --yes", "--clean-up --dry-run", "--clean-up", "--clean-up")
     states = [json.loads(run(*words, *step.split())[1])["state"] for step in steps]
     assert states == ["starts", "planned", "done", "unneeded"]
 

@@ -147,8 +147,8 @@ def test_restore_test(cluster: Cluster, killed: Killed) -> None:
         items = json.loads(cluster.kubectl("get", "volumesnapshotcontents,pv,pods", "-A", "-o", "json"))["items"]
         return sorted(item["metadata"]["uid"] for item in items)
 
-    before, drill = everything(), ("claims", "restore-test", "sts/db", "--no-network-test")
-    for writes in range(1, 11) if EVERYWHERE else (5, 7):
+    before, drill = everything(), ("claims", "restore-test", "sts/db")
+    for writes in range(1, 13) if EVERYWHERE else (7, 9):
         assert killed(writes, *drill)
         kills_until_the_end(killed, 1, *drill, "--clean-up")
         assert cluster.get(f"namespace/{restore_namespace(NAMESPACE, 'db')}") is None

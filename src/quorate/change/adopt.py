@@ -186,7 +186,7 @@ def _decide(view: SetView, change: Adoption, goal: Sequence[Obj], found: Found) 
     if started := next(filter(None, (rebind.release(pod, f"start {name_of(pod)}") for pod in pods)), None):
         return started
     if not change.aborting and (unready := view.unready(view.members)):
-        return Wait(until_all(unready, "ready"), 10 * MINUTE, view.diagnose_hint())
+        return Wait(until_all(unready, "ready"), 10 * MINUTE, view.diagnose_hint(), about=view.pods_named(unready))
     for name in filter(change.policies.__contains__, map(volume_name, goal)):
         if restored := rebind.set_policy(found.get(volume_ref(name)), change.policies[name]):
             return restored

@@ -6,10 +6,18 @@ from dataclasses import dataclass, field
 from quorate.engine.steps import Stop, Wait
 from quorate.engine.view import SetView
 from quorate.kube import Obj
-from quorate.kube.clock import HOUR, Instant
+from quorate.kube.clock import HOUR, MINUTE, Instant
 from quorate.kube.objects import field_at, name_of, non_null, status_of
 from quorate.kube.stateful_sets import claim_name, ordinals, parse_pod_name, template_names
-from quorate.kube.volume_snapshots import CONTENTS, SNAPSHOTS, bound_content, is_ready, restores, source_claim
+from quorate.kube.volume_snapshots import (
+    CONTENTS,
+    SNAPSHOTS,
+    bound_content,
+    is_ready,
+    is_restorable,
+    restores,
+    source_claim,
+)
 from quorate.model.backups import BACKUPS, includes_claims, started_at, taken_at
 from quorate.model.command import command
 from quorate.model.fix import ObjectRef
@@ -114,7 +122,7 @@ def newest_backup(view: SetView, volume_snapshots: Sequence[Obj]) -> Backup | No
     """Return the newest VolumeSnapshots; None if no pod has a ready one for each of its PVCs."""
     assert view.obj is not None
     newest: dict[str, Obj] = {}
-    for volume_snapshot in sorted(filter(is_ready, volume_snapshots), key=taken_at):
+    for volume_snapshot in sorted(filter(is_restorable, volume_snapshots), key=taken_at):
         newest[source_claim(volume_snapshot)] = volume_snapshot
     templates = sorted(set(template_names(view.obj)))
     backups = []
@@ -123,7 +131,8 @@ def newest_backup(view: SetView, volume_snapshots: Sequence[Obj]) -> Backup | No
         complete = non_null(claims)
         if templates and len(complete) == len(templates):
             backups.append(Backup(ordinal, min(map(taken_at, complete.values())), complete))
-    return max(backups, key=lambda b: b.taken, default=None)
+    # The snapshot of a pod that was scaled away may be new, but its data is not.
+    return max(backups, key=lambda b: (b.ordinal in view.members, b.taken), default=None)
 
 
 def read_volume_snapshots(writer: ClusterWriter, namespace: str) -> list[Obj]:
@@ -138,6 +147,21 @@ def read_contents(writer: ClusterWriter, backup: Backup) -> dict[str, Obj]:
     if missing := [refs[t].argument for t, c in contents.items() if c is None]:
         raise RequestError(f"{', '.join(missing)} does not exist, so the data of its VolumeSnapshot cannot be found")
     return non_null(contents)
+
+
+def until_snapshot_ready(snapshot: Obj, hint: str) -> Wait | None:
+    """Return the wait until a VolumeSnapshot is ready to use; None if it is. Only its upload may take hours."""
+    what = f"volumesnapshot/{name_of(snapshot)}"
+    if is_ready(snapshot):
+        return None
+    if status_of(snapshot).get("error"):
+        return Wait(f"until a retry of {what} succeeds", 2 * MINUTE, hint, about=(snapshot,))
+    if not status_of(snapshot).get("creationTime"):
+        silent = f"there is no error either if the snapshot controller or the driver's sidecar is down; {hint}"
+        return Wait(
+            f"until {what} is taken", HOUR if bound_content(snapshot) else 2 * MINUTE, silent, about=(snapshot,)
+        )
+    return Wait(f"until {what} is ready to use", 6 * HOUR, hint, about=(snapshot,))
 
 
 def content_ref(name: str) -> ObjectRef:

@@ -191,7 +191,7 @@ class Copy:
         if job is None and not pods:
             return None
         hint = f"if {node_of(pods[0])} is lost for good, delete that node; else abort" if pods else ""
-        return Wait(f"until the earlier {ref.argument} is gone", 2 * MINUTE, hint, is_brief=True)
+        return Wait(f"until the earlier {ref.argument} is gone", 2 * MINUTE, hint, is_brief=True, about=(*pods, job))
 
     def _pod_of(self, job: Obj) -> Obj | None:
         return next((pod for pod in self.view.other_pods if is_controlled_by(pod, job)), None)
@@ -217,7 +217,10 @@ class Copy:
             else f"see {describe('pvc', *(new for _, new, _ in self.volumes.values()), n=ref.namespace)}"
         )
         within = 2 * MINUTE if self.kind == "final" or not pod or why_down(pod) else 10 * MINUTE
-        return Wait(f"until {ref.argument} runs", within, hint, detail=sanitize(problem or ""), is_brief=True)
+        about = [*(self.view.claims[new] for _, new, _ in self.volumes.values()), pod or job]
+        return Wait(
+            f"until {ref.argument} runs", within, hint, detail=sanitize(problem or ""), is_brief=True, about=about
+        )
 
     @property
     def _password(self) -> list[Obj]:

@@ -8,7 +8,16 @@ from quorate.engine.gate import UNSUPPORTED_VERSION
 from quorate.engine.steps import RefusedError
 from quorate.engine.view import SetView, open_rollout
 from quorate.kube import Obj, go_yaml
-from quorate.kube.claims import STORAGE_PROVISIONER, annotation, is_growing, requested_storage, storage_class_name
+from quorate.kube.claims import (
+    STORAGE_PROVISIONER,
+    actual_storage,
+    annotation,
+    has_failed_to_expand,
+    is_expansion_infeasible,
+    is_growing,
+    requested_storage,
+    storage_class_name,
+)
 from quorate.kube.objects import controller_of, labels_of, metadata_of, name_of, spec_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.quantity import canonical, compare
@@ -153,19 +162,42 @@ def choose_sizes(view: SetView, obj: Obj, wanted: Sequence[str], *, claims_only:
     out = {name: canonical(size) for name, size in by_template(view, obj, "--storage", wanted).items()}
     for ordinal in ordinals(obj):
         for template, size in out.items():
-            claim = view.claim(template, ordinal)
-            if claim is not None and is_growing(claim) and compare(requested_storage(claim), size) != 0:
-                name = name_of(claim)
-                raise RefusedError(
-                    f"PVC {name} is still expanding to {requested_storage(claim)}: wait for it, or see its events "
-                    f"({describe('pvc', name, n=view.namespace)})"
-                )
-            if claims_only and claim is not None and compare(requested_storage(claim), size) > 0:
-                raise RefusedError(
-                    f"PVC {name_of(claim)} already has {requested_storage(claim)}, and volumes cannot shrink: "
-                    "without --claims-only the data is copied to smaller ones"
-                )
+            if (claim := view.claim(template, ordinal)) is not None:
+                _check_size(claim, size, claims_only=claims_only)
     return out
+
+
+def _check_size(claim: Obj, size: str, *, claims_only: bool) -> None:
+    name = name_of(claim)
+    request = requested_storage(claim)
+    if has_failed_to_expand(claim):
+        if claims_only and compare(size, actual_storage(claim)) <= 0:
+            raise RefusedError(
+                f"the request of PVC {name} can be lowered from {request} only to above its capacity, "
+                f"{actual_storage(claim)}: without --claims-only the data is copied to a new volume"
+            )
+    elif is_growing(claim) and compare(request, size) != 0:
+        raise RefusedError(
+            f"PVC {name} is still expanding to {request}: wait for it, or see its events "
+            f"({describe('pvc', name, n=claim['metadata']['namespace'])})"
+        )
+    elif claims_only and compare(request, size) > 0:
+        raise RefusedError(
+            f"PVC {name} already has {request}, and volumes cannot shrink: "
+            "without --claims-only the data is copied to smaller ones"
+        )
+
+
+def check_feasible(view: SetView, sizes: Mapping[str, str]) -> None:
+    """Raise RefusedError if the driver has already refused such a size for good, which the simulated one would not."""
+    for template, size in sizes.items():
+        for claim in filter(None, (view.claim(template, ordinal) for ordinal in view.members)):
+            if is_expansion_infeasible(claim) and compare(size, requested_storage(claim)) >= 0:
+                raise RefusedError(
+                    f"the driver refuses to expand PVC {name_of(claim)} to {requested_storage(claim)} "
+                    f"({describe('pvc', name_of(claim), n=view.namespace)}): lower --storage to a size above "
+                    f"{actual_storage(claim)}, or move the data with --storage-class"
+                )
 
 
 def notes_on_sizes(view: SetView, obj: Obj, sizes: dict[str, str]) -> Iterator[str]:

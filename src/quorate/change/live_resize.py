@@ -87,6 +87,8 @@ def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
         zones = move_guards.choose_zones(view, options.zone, nodes)
         move = Move(classes, sizes, zones, options.method, **options.of_move)
         moves = [view.members[ordinal] for ordinal in move.pending(view)]
+        if not moves:
+            guards.check_feasible(view, sizes)
         guards.check_classes(change.writer, fields)
         added = guards.choose_volumes(view, obj, options.volumes) if options.volumes else []
         if added or moves:

@@ -10,6 +10,7 @@ from dataclasses import asdict, dataclass, field, replace
 from functools import partial
 from typing import Any
 
+from quorate.change.backups import until_snapshot_ready
 from quorate.change.copy_jobs import FULL, IMAGE, Copy, Pass, job_refs, owned_by_record, remove_jobs, secret_ref
 from quorate.change.crashes import crash_of
 from quorate.change.rebind import (
@@ -32,6 +33,7 @@ from quorate.engine.view import SetView, open_rollout, why_down
 from quorate.kube import Obj
 from quorate.kube.claims import (
     annotation,
+    can_lower_request,
     capacity,
     is_fully_bound,
     reclaim_policy,
@@ -130,7 +132,7 @@ class Move:
             wanted = self.target_of(template, claim)
             is_smaller = compare(requested_storage(wanted), requested_storage(claim)) < 0
             if (
-                is_smaller
+                (is_smaller and not can_lower_request(claim, requested_storage(wanted)))
                 or storage_class_name(wanted) != storage_class_name(claim)
                 or view.members[ordinal] in self.zones
             ):
@@ -220,7 +222,7 @@ class _Moving:
         """Return why no member may be stopped now."""
         view = self.view
         if unready := view.unready(view.members):
-            return Wait(until_all(unready, "ready"), PATIENCE, view.diagnose_hint())
+            return Wait(until_all(unready, "ready"), PATIENCE, view.diagnose_hint(), about=view.pods_named(unready))
         if rollout := open_rollout(view):
             return Wait(f"until the rollout of {view.ref.argument} is complete ({rollout})", PATIENCE)
         seconds = min_ready_seconds(view.obj or {"spec": {}})
@@ -247,7 +249,9 @@ class _Moving:
         if unsettled := self.until_settled():
             return unsettled
         if left := next((c for name, c in view.claims.items() if name in self._staged_names(waiting)), None):
-            gone = Wait(f"until PVC {name_of(left)} of an earlier move is gone", hint="a pod may still name it")
+            gone = Wait(
+                f"until PVC {name_of(left)} of an earlier move is gone", hint="a pod may still name it", about=(left,)
+            )
             return gone if is_terminating(left) else Do.delete(f"delete PVC {name_of(left)}", left, is_minor=True)
 
         def first(group: GroupView) -> Do | Wait:
@@ -415,16 +419,8 @@ class _MemberMoving:
                 if step := bind(self.view, staged, self.found, self.why_kept):
                     return step
             elif (present := self.view.claims.get(name_of(staged))) is None:
-                if self.turn.method == SNAPSHOT and (ref := _snapshot_ref(claim)) not in self.found:
-                    spec = {
-                        "source": {"persistentVolumeClaimName": source},
-                        "volumeSnapshotClassName": self.moving.move.snapshot_class,
-                    }
-                    return Do(
-                        f"take a snapshot of PVC {source}",
-                        owned_by_record(self.view, ref, f"{GROUP}/v1", spec=spec),
-                        urgent=True,
-                    )
+                if self.turn.method == SNAPSHOT and (snapshotting := self._snapshot(claim)):
+                    return snapshotting
                 seeds = {
                     CLONE: {"kind": claim["kind"], "name": source},
                     SNAPSHOT: {"apiGroup": GROUP, "kind": KIND, "name": name_of(staged)},
@@ -439,6 +435,22 @@ class _MemberMoving:
             elif is_terminating(present):
                 return Stop(f"another client has deleted PVC {name_of(present)}")
         return None
+
+    def _snapshot(self, claim: Obj) -> Do | Wait | None:
+        """Return the next step until a PVC has a ready snapshot. Its age does no harm: the final copy compares checksums."""
+        ref = _snapshot_ref(claim)
+        snapshot = self.found.get(ref)
+        if snapshot is None:
+            spec = {
+                "source": {"persistentVolumeClaimName": name_of(claim)},
+                "volumeSnapshotClassName": self.moving.move.snapshot_class,
+            }
+            creation = owned_by_record(self.view, ref, f"{GROUP}/v1", spec=spec)
+            return Do(f"take a snapshot of PVC {name_of(claim)}", creation, urgent=True)
+        hint = "to do without a snapshot, abort and use --method rsync"
+        if is_terminating(snapshot):  # It may say that it is ready, but cannot be restored.
+            return Wait(f"until the earlier {ref.argument} is gone", hint=hint, about=(snapshot,))
+        return until_snapshot_ready(snapshot, hint)
 
     def _copy_once(self, pod: Obj, kind: Pass, then: Callable[[], Decision]) -> Decision:
         """Return the next step of this copy, or what follows it."""
@@ -496,7 +508,7 @@ class _MemberMoving:
         for template, claim in turn.target.items():
             if not volume_name(claim):
                 if not is_fully_bound(staged := self.view.claims[STAGED + name_of(claim)]):
-                    return Wait(f"until PVC {name_of(staged)} is Bound", MINUTE)
+                    return Wait(f"until PVC {name_of(staged)} is Bound", MINUTE, about=(staged,))
                 target[template] = with_spec(claim, volumeName=volume_name(staged))
         volumes = (
             self.found.get(volume_ref(volume_name(claim))) for claim in (*turn.source.values(), *target.values())
@@ -553,6 +565,7 @@ class _MemberMoving:
                 within,
                 view.diagnose_hint(turn.ordinal),
                 detail=why_down(self.pod or {}),
+                about=(self.pod,),
             )
             return crash_of(view, turn.ordinal) or waiting
         if not moving.queries:

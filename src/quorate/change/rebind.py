@@ -79,7 +79,7 @@ def stop(pod: Obj) -> Do | Wait | None:
     if is_finished(pod) or not node_of(pod):
         return None
     hint = f"its node has not confirmed that ({describe('node', node_of(pod))})"
-    return Wait(f"until {name} has stopped", grace_period(pod) + 2 * MINUTE, hint, is_brief=True)
+    return Wait(f"until {name} has stopped", grace_period(pod) + 2 * MINUTE, hint, is_brief=True, about=(pod,))
 
 
 def release(pod: Obj | None, summary: str) -> Do | None:
@@ -141,7 +141,10 @@ def bind(view: SetView, wanted: Obj, found: Found, why: str) -> Do | Wait | Stop
     if status_of(target).get("phase") != "Available":
         # If the controller sees the PVC before the reservation, it tries again only after 15 s.
         return Wait(
-            f"until pv/{name_of(target)} is Available", hint=f"see {describe('pv', name_of(target))}", is_brief=True
+            f"until pv/{name_of(target)} is Available",
+            hint=f"see {describe('pv', name_of(target))}",
+            is_brief=True,
+            about=(target,),
         )
     # A quota counts the deleted PVCs until its controller has seen that.
     return Do(f"create PVC {name} for pv/{name_of(target)}", creation, is_minor=True, is_retried=True)
@@ -160,7 +163,7 @@ def until_bound(claim: Obj, volume: Obj | None) -> Do | Wait | None:
         body = {"metadata": {"annotations": {RESYNC: "true"}}}
         return Do.patch(f"annotate PVC {name} ({uid_of(claim)})", claim, body, is_minor=True)
     hint = f"see its events: {describe('pvc', name, n=namespace_of(claim))}"
-    return Wait(f"until PVC {name} is Bound", hint=hint, is_brief=True)
+    return Wait(f"until PVC {name} is Bound", hint=hint, is_brief=True, about=(claim,))
 
 
 def _remove(view: SetView, claim: Obj, creation: Create) -> Do | Wait:
@@ -175,7 +178,7 @@ def _remove(view: SetView, claim: Obj, creation: Create) -> Do | Wait:
         # Kubernetes protects a PVC as long as any pod object names it, also one whose containers have ended.
         rest = [finalizer for finalizer in finalizers_of(claim) if finalizer != CLAIM_PROTECTION]
         return _set_finalizers(f"remove the protection of PVC {name} ({uid_of(claim)})", claim, rest)
-    return Wait(f"until PVC {name} is gone", hint=f"it has {', '.join(finalizers_of(claim))}", is_brief=True)
+    return Wait(f"until PVC {name} is gone", is_brief=True, about=(claim,))
 
 
 def _set_finalizers(summary: str, obj: Obj, finalizers: list[str]) -> Do:

@@ -9,7 +9,7 @@ from dataclasses import asdict, dataclass, field, replace
 from functools import partial
 from typing import Any
 
-from quorate.change import move
+from quorate.change import expansion, move
 from quorate.change.rebind import HELD
 from quorate.engine import record
 from quorate.engine.first_answers import Recorded
@@ -31,15 +31,20 @@ from quorate.engine.steps import (
 from quorate.engine.view import SetView, open_rollout, revision_of
 from quorate.kube import Obj
 from quorate.kube.budgets import holds_orphans
-from quorate.kube.claims import BETA_CLASS, is_growing, requested_storage, storage_class_name
+from quorate.kube.claims import (
+    BETA_CLASS,
+    has_failed_to_expand,
+    is_growing,
+    requested_storage,
+    storage_class_name,
+    volume_name,
+)
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.names import SERVER_FIELDS
 from quorate.kube.objects import (
     annotations_of,
-    conditions_of,
     field_at,
     finalizers_of,
-    find_condition,
     is_controlled_by,
     name_of,
     owners_of,
@@ -49,7 +54,7 @@ from quorate.kube.objects import (
     with_spec,
     without,
 )
-from quorate.kube.pod import is_terminating
+from quorate.kube.pod import claim_names, is_terminating
 from quorate.kube.quantity import compare
 from quorate.kube.stateful_sets import (
     FROZEN,
@@ -62,7 +67,7 @@ from quorate.kube.stateful_sets import (
     pod_name,
     template_names,
 )
-from quorate.model.command import kubectl, quorate
+from quorate.model.command import quorate
 from quorate.model.fix import Create, Delete, ObjectRef, merge_difference
 from quorate.model.kubectl import command_for
 from quorate.model.wording import verb
@@ -235,7 +240,12 @@ def give_volumes(view: SetView, obj: Obj, change: "Change") -> Decision | None:
             f"{', '.join(lost)} immediately"
         )
     if unready or is_terminating(lowest):
-        return Wait(f"until {', '.join(unready or [name])} is ready", 10 * MINUTE, "pods are restarted one at a time")
+        return Wait(
+            f"until {', '.join(unready or [name])} is ready",
+            10 * MINUTE,
+            "pods are restarted one at a time",
+            about=_with_claims(view, unready),
+        )
     seconds = min_ready_seconds(obj)
     for ordinal in members:
         if ordinal != lacking[0] and (left := view.time_until_ready_for(ordinal, seconds)):
@@ -250,6 +260,13 @@ def give_volumes(view: SetView, obj: Obj, change: "Change") -> Decision | None:
         return gate.before_restart(name) or restart
 
     return Ask(gated, queries=True) if change.queries else restart
+
+
+def _with_claims(view: SetView, names: Collection[str]) -> list[Obj]:
+    """Return these pods, after their PVCs that have no volume yet."""
+    pods = view.pods_named(names)
+    claims = (view.claims.get(name) for pod in pods for name in claim_names(pod))
+    return [*(claim for claim in claims if claim is not None and not volume_name(claim)), *pods]
 
 
 WRITTEN = (*IMMUTABLE, "volumeClaimTemplates", "updateStrategy", "persistentVolumeClaimRetentionPolicy")
@@ -320,7 +337,8 @@ def is_needed(view: SetView, sizes: dict[str, str], fields: Obj, claims_only: bo
         c
         for i in ordinals(view.obj)
         for t, s in sizes.items()
-        if (c := view.claim(t, i)) is not None and compare(requested_storage(c), s) < 0
+        if (c := view.claim(t, i)) is not None
+        if compare(requested_storage(c), s) < 0 or is_growing(c)
     ]
     manifest = manifest_of(view.obj)
     return bool(claims) or not (
@@ -370,7 +388,7 @@ def decide(view: SetView) -> Decision:
         return Do.patch(f"scale {label} back to {members} replicas", obj, {"spec": {"replicas": members}}, urgent=True)
     if change.move and (moving := move.decide(view)) is not None:
         return moving
-    growing = None if change.aborting else _grow(view, obj, change)
+    growing = None if change.aborting else expansion.next_step(view, change.sizes)
     if growing is None and change.claims_only and not change.aborting:
         end = Done(
             f"the PVCs of {label} have {_sizes(change)}; its volumeClaimTemplates keep the old size",
@@ -391,7 +409,7 @@ def _without_record(view: SetView) -> Decision:
     is_held = any(obj["spec"].get(f) != value for f, value in _settings(change).items())
     is_held = is_held or any(HELD in finalizers_of(pod) for pod in view.pods.values())
     has_fields = change.claims_only or has_same_immutable_fields(obj, change.wanted)
-    is_complete = has_fields and (change.aborting or _grow(view, obj, change) is None)
+    is_complete = has_fields and (change.aborting or expansion.next_step(view, change.sizes) is None)
     is_complete = is_complete and not (change.move and move.decide(replace(view, record=view.former)))
     return record.after_removal(view, is_held=is_held, is_complete=is_complete)
 
@@ -400,45 +418,6 @@ def _settings(change: Change) -> Obj:
     """Return what the StatefulSet gets back at the end."""
     before = change.manifest["spec"]
     return {f: before[f] for f in ("updateStrategy", "persistentVolumeClaimRetentionPolicy") if f in before}
-
-
-def _grow(view: SetView, obj: Obj, change: Change) -> Decision | None:
-    """Return the next step for the PVCs; None when all have their size."""
-    for ordinal in reversed(ordinals(obj)):
-        for template, size in change.sizes.items():
-            claim = view.claim(template, ordinal)
-            if claim is None:
-                continue
-            meta = claim["metadata"]
-            if status_of(claim).get("phase") != "Bound":
-                if compare(requested_storage(claim), size) < 0:
-                    return Wait(f"until PVC {meta['name']} is Bound", hint=_expansion_hint(claim, ""))
-                continue
-            if compare(requested_storage(claim), size) < 0:
-                return Do.patch(
-                    f"expand PVC {meta['name']} to {size}",
-                    claim,
-                    {"spec": {"resources": {"requests": {"storage": size}}}},
-                )
-            if compare(field_at(claim, "status", "capacity").get("storage") or "0", size) < 0:
-                return Wait(
-                    f"until the volume of {meta['name']} has {size}",
-                    15 * MINUTE,
-                    _expansion_hint(claim, pod_name(view.name, ordinal)),
-                )
-    return None
-
-
-def _expansion_hint(claim: Obj, pod: str) -> str:
-    conditions = conditions_of(claim)
-    name, namespace = name_of(claim), claim["metadata"]["namespace"]
-    if find_condition(conditions, "FileSystemResizePending") is not None:
-        return (
-            f"the disk is expanded, but the driver resizes the file system only when {pod} restarts "
-            "(FileSystemResizePending). When the application can tolerate a restart: "
-            f"{command_for(Delete(ObjectRef('Pod', namespace, pod)))}"
-        )
-    return f"see its events: {kubectl('describe', 'pvc', name, n=namespace)}"
 
 
 def _replace(view: SetView, obj: Obj, change: Change) -> Decision:
@@ -507,7 +486,7 @@ def _finish(view: SetView, obj: Obj, change: Change) -> Decision:
         restored = merge_difference({name: spec.get(name) for name in settings}, settings)
         return Do.patch(f"restore the update strategy and PVC retention policy of {label}", obj, {"spec": restored})
     if change.added and (behind := restarted or view.unready(ordinals(obj))):
-        return Wait(until_all(behind, "updated and ready"), 10 * MINUTE)
+        return Wait(until_all(behind, "updated and ready"), 10 * MINUTE, about=_with_claims(view, behind))
     return record.delete(view, _result(view, change))
 
 
@@ -524,10 +503,12 @@ def _result(view: SetView, change: Change) -> Done:
         if not change.move
         or any(name_of(old) == t and compare(requested_storage(old), s) < 0 for old in claim_templates(change.manifest))
     ]
+    waiting = sorted(n for n in grown if is_growing(view.claims[n]))
+    grown = [n for n in grown if not has_failed_to_expand(view.claims[n])]
     stay = verb(grown, "stays")
     if grown:
         notes = (*notes, f"{', '.join(sorted(grown))} {stay} larger ({_sizes(change)}): volumes cannot shrink")
-    if waiting := [n for n in sorted(grown) if is_growing(view.claims[n])]:
+    if waiting:
         lowered = "since Kubernetes 1.34 you can lower the request, but it must stay above the current capacity"
         notes = (*notes, f"the volume of {', '.join(waiting)} is not expanded yet: {lowered}")
     new = [n for n in sorted(view.claims) for v in change.added if n.startswith(f"{v['name']}-{view.name}-")]

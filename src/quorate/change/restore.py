@@ -16,6 +16,7 @@ from quorate.change.restored_pod import (
     TESTER,
     combined_terms,
     deny_all,
+    failed_inspection,
     network_test,
     new_object,
     notes_on_pod,
@@ -23,11 +24,20 @@ from quorate.change.restored_pod import (
     restored_pod,
     unfinished_test,
     with_address,
+    with_inspection,
 )
 from quorate.engine.steps import Decision, Do, Done, RefusedError, Stop, Wait
 from quorate.engine.view import CONFIG_MAPS, SetView
 from quorate.kube import Obj
-from quorate.kube.claims import default_class, requested_storage, volume_mode, volume_name, waits_for_consumer
+from quorate.kube.claims import (
+    actual_storage,
+    default_class,
+    is_growing,
+    requested_storage,
+    volume_mode,
+    volume_name,
+    waits_for_consumer,
+)
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.objects import field_at, labels_of, name_of, status_of
 from quorate.kube.pod import condition, config_references, container_statuses, is_terminating
@@ -85,7 +95,7 @@ def plan_drill(
     settled: Duration = 10 * SECOND,
     deadline: Duration = HOUR,
 ) -> Drill:
-    """Return what the test will do. `test_image` "": do not test the isolation. Raises RefusedError, RequestError."""
+    """Return what the test will do. Raises RefusedError, RequestError."""
     stateful_set = view.obj
     assert stateful_set is not None
     namespace = restore_namespace(view.namespace, view.name)
@@ -93,7 +103,7 @@ def plan_drill(
         restored, terms = _from_volume_snapshots(writer, view, backup, namespace)
     else:
         restored, terms = _from_velero(view, backup, namespace), []
-    pod = restored_pod(stateful_set, backup.ordinal, terms)
+    pod = with_inspection(restored_pod(stateful_set, backup.ordinal, terms), test_image)
     pod["spec"]["serviceAccountName"] = ACCOUNT
     copies = list(_config_maps(writer, view.namespace, namespace, pod["spec"]))
     named, left_out = _secrets(writer, view, namespace, pod["spec"], secrets)
@@ -110,7 +120,7 @@ def plan_drill(
         deny_all(namespace),
         _quota(namespace, pod["spec"], restored if backup.velero is None else None),
         new_object("ServiceAccount", "serviceaccounts", namespace, ACCOUNT),
-        *(network_test(namespace, test_image) if test_image else ()),
+        *network_test(namespace, test_image),
     ]
     objects = (*isolated, *copies, *named, *restored, member)
     claims = frozenset(ref for ref, _ in restored if backup.velero is not None and ref.resource == CLAIMS)
@@ -140,10 +150,10 @@ def decide(drill: Drill, view: DrillView) -> Decision:
         if present is None and ref in drill.restored:
             return Stop(f"PVC {ref.name} is not in the backup")
         if present is None:
-            if (ref.kind, ref.name) == ("Pod", TESTER):
+            if ref.kind == "Pod" and ref.name != LISTENER:
                 obj = with_address(obj, view.objects[replace(ref, name=LISTENER)])
             return Do(f"create {ref.argument}", Create(ref, obj))
-        unfinished = _unfinished(drill, ref, present, view.now)
+        unfinished = _unfinished(drill, ref, present, view)
         if isinstance(unfinished, Wait):
             return replace(unfinished, within=min(unfinished.within, drill.deadline))
         if unfinished is not None:
@@ -166,7 +176,7 @@ def _created(obj: Obj) -> Instant:
     return parse_time(obj["metadata"]["creationTimestamp"])
 
 
-def _unfinished(drill: Drill, ref: ObjectRef, obj: Obj, now: Instant) -> Wait | Stop | None:
+def _unfinished(drill: Drill, ref: ObjectRef, obj: Obj, view: DrillView) -> Wait | Stop | None:
     """Return what has to happen before the next object is created."""
     if ref.kind == "Namespace" and labels_of(obj).get(DRILL) != drill.namespace:
         return Stop(f"namespace {ref.name} already exists, and was not created by a restore test")
@@ -179,22 +189,24 @@ def _unfinished(drill: Drill, ref: ObjectRef, obj: Obj, now: Instant) -> Wait | 
     if ref in drill.restored:
         return missing_data(obj)
     if ref.kind == KIND and not is_ready(obj):
-        error = (status_of(obj).get("error") or {}).get("message") or ""
-        return Wait(f"until {ref.argument} is ready to use", 5 * MINUTE, error)
+        return Wait(f"until {ref.argument} is ready to use", 5 * MINUTE, about=(obj,))
     if ref.kind == "Pod" and ref.name in (LISTENER, TESTER):
         return unfinished_test(obj)
-    return _member(drill, obj, now) if ref == drill.pod else None
+    return _member(drill, obj, view) if ref == drill.pod else None
 
 
-def _member(drill: Drill, pod: Obj, now: Instant) -> Wait | Stop | None:
+def _member(drill: Drill, pod: Obj, view: DrillView) -> Wait | Stop | None:
+    if failure := failed_inspection(pod):
+        return failure
     name = drill.pod.name
     restarts = sum(int(c.get("restartCount") or 0) for c in container_statuses(pod))
     if restarts >= MAX_RESTARTS:
         return Stop(f"{name} has restarted {restarts} times on the restored data: {pod_problem(pod)}")
     since = ready_since(pod)
     if since is None:
-        return Wait(f"until {name} is ready", drill.deadline, pod_problem(pod))
-    return Wait(f"until {name} has stayed ready", drill.deadline) if now - since < drill.settled else None
+        claims = [obj for ref, obj in view.objects.items() if ref.resource == CLAIMS]
+        return Wait(f"until {name} is ready", drill.deadline, about=(*claims, pod))
+    return Wait(f"until {name} has stayed ready", drill.deadline) if view.now - since < drill.settled else None
 
 
 def _namespace(writer: ClusterWriter, source: str, name: str) -> tuple[ObjectRef, Obj]:
@@ -283,7 +295,9 @@ def _class_for(source: Obj, classes: Sequence[Obj], driver: str) -> Obj:
 
 
 def _claim(namespace: str, name: str, source: Obj, storage_class: Obj, volume_snapshot: Obj) -> tuple[ObjectRef, Obj]:
-    sizes = requested_storage(source), str(status_of(volume_snapshot).get("restoreSize") or "0")
+    # The driver may have refused what the PVC requests.
+    size = actual_storage(source) if is_growing(source) else requested_storage(source)
+    sizes = size, str(status_of(volume_snapshot).get("restoreSize") or "0")
     spec = {
         "accessModes": source["spec"]["accessModes"],
         "volumeMode": volume_mode(source),

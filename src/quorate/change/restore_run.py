@@ -12,7 +12,7 @@ from quorate.change import restore
 from quorate.change.backups import OF_RESTORE, RESTORES, Backup, read_newest_backup
 from quorate.change.live import raise_not_found
 from quorate.change.restore import Drill, plan_drill, without_velero
-from quorate.change.restored_pod import DRILL, LISTENER, new_object
+from quorate.change.restored_pod import DRILL, EMPTY, LISTENER, inspection_of, new_object, unverified_volumes
 from quorate.change.trial import causes_of, copy_of, rehearse
 from quorate.engine.report import ChangePrinter, input_warnings
 from quorate.engine.runner import MANAGER, Event, Judge, Show, run
@@ -98,10 +98,14 @@ def decide(leftovers: Leftovers) -> Decision:
             return Do.delete(f"delete {ObjectRef.of(obj).argument}", obj)
     if leftovers.namespace is not None:
         name = name_of(leftovers.namespace)
-        return Wait(f"until namespace {name} is deleted", 10 * MINUTE, str(get("namespace", name, o="yaml")))
+        return Wait(
+            f"until namespace {name} is deleted", 10 * MINUTE, str(get("namespace", name, o="yaml")), about=going
+        )
     if leftovers:
         return Wait(
-            until_all([ObjectRef.of(obj).argument for obj in (*going, *leftovers.volumes)], "deleted"), 10 * MINUTE
+            until_all([ObjectRef.of(obj).argument for obj in (*going, *leftovers.volumes)], "deleted"),
+            10 * MINUTE,
+            about=(*going, *leftovers.volumes),
         )
     return Done("all objects of the restore test are deleted")
 
@@ -143,7 +147,7 @@ CHECK_RETRY_TIMEOUT: Duration = MINUTE
 class Result:
     """How a test ended. Durations count from the first request for data; None: it did not get that far.
 
-    verdict    "restorable": the user's check passed; "starts": the data was not checked
+    verdict    "restorable": each volume had data, and the user's check passed; "starts": the data was not verified
     taken      when the data was as it was restored: `loss` before the test
     size       of the pod's PVCs, in bytes
     """
@@ -209,21 +213,27 @@ def perform(
     )
     if _is_removed(view):
         return removed
+    pod = view.objects.get(drill.pod) or {}
+    if isinstance(ended, Stop) and inspection_of(pod).get("exitCode", 0) not in (0, EMPTY):
+        return ended
     if began is None:
         assert isinstance(ended, Stop)
         return ended
     size = sum(quantity.value(requested_storage(obj)) for ref, obj in drill.objects if ref.resource == CLAIMS)
     result = partial(Result, began, member=drill.pod.name, backup=backup.label, taken=backup.taken, size=size)
-    since = restore.ready_since(view.objects.get(drill.pod) or {})
+    since = restore.ready_since(pod)
     if isinstance(ended, Stop) or since is None:
         return result("failed", ended.reason if isinstance(ended, Stop) else f"{drill.pod.name} is no longer ready")
+    unverified = ", ".join(unverified_volumes(pod))
     if judge is None:
-        return result("starts", ready=since - began)
+        return result("starts", unverified, ready=since - began)
     show(Event(writer.now, "waiting", f"until --check-command succeeds for {drill.pod.name}", view))
     if objection := _objection(judge, drill.pod.name, writer):
         if _is_removed(read(writer)):
             return removed
         return result("failed", objection, ready=since - began)
+    if unverified:
+        return result("starts", f"the check passed, but {unverified}", ready=since - began)
     return result("restorable", ready=since - began, verified=read(writer).now - began)
 
 
@@ -304,7 +314,7 @@ def _parsed(line: str) -> Obj | None:
 
 @dataclass(frozen=True, slots=True)
 class RestoreTestOptions:
-    """The options of the command. `test_image` "": do not test the isolation."""
+    """The options of the command."""
 
     check_command: str
     secrets: tuple[str, ...]
@@ -400,8 +410,7 @@ class RestoreTestRun:
             result = perform(drill, backup, self.writer, show, judge)
             if isinstance(result, Result):
                 if result.ready is None and (causes := causes_of(self.cluster, drill.pod)):
-                    notes.append(result.reason)
-                    result = replace(result, reason=causes)
+                    notes.append(causes)
                 notes += self._note(result)
             elif causes := causes_of(self.cluster, replace(drill.pod, name=LISTENER)):
                 notes.append(causes)

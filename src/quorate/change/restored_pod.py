@@ -9,13 +9,14 @@ from quorate.kube import Obj
 from quorate.kube.claims import with_annotations
 from quorate.kube.clock import MINUTE
 from quorate.kube.network_policies import POLICIES
-from quorate.kube.objects import annotations_of, field_at, labels_of, name_of, status_of, without
+from quorate.kube.objects import annotations_of, field_at, labels_of, name_of, status_of, with_spec, without
 from quorate.kube.pod import condition, container_statuses, is_ready, phase, sidecars_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import REQUIRED
 from quorate.kube.stateful_sets import PODS, claim_name, pod_name, template_names
 from quorate.model.fix import ObjectRef
 from quorate.model.pod_owner import POD_NAME
+from quorate.model.redaction import sanitize
 from quorate.simulator.nodes.simulated.annotations import PREFIX
 
 # The pod that runs on restored data, made from a StatefulSet's template. Only what is listed here is copied.
@@ -85,6 +86,14 @@ def restored_pod(stateful_set: Obj, ordinal: int, node_terms: list[Obj]) -> Obj:
     required = field_at(spec, "affinity", "nodeAffinity", REQUIRED)
     if terms := combined_terms(required.get("nodeSelectorTerms") or [], node_terms):
         own["affinity"] = {"nodeAffinity": {REQUIRED: {"nodeSelectorTerms": terms}}}
+    if spec.get("hostNetwork"):
+        # No NetworkPolicy keeps a pod from its own node, where a live member would listen.
+        live = {
+            "labelSelector": stateful_set["spec"]["selector"],
+            "namespaces": [stateful_set["metadata"]["namespace"]],
+            "topologyKey": "kubernetes.io/hostname",
+        }
+        own.setdefault("affinity", {})["podAntiAffinity"] = {REQUIRED: [live]}
     return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": pod_name(name, ordinal)}, "spec": own}
 
 
@@ -172,11 +181,93 @@ PORT, CONNECTED = 8080, 7
 TEST_IMAGE = "busybox:1.37"
 TEST = f"""\
 httpd -p 127.0.0.1:8081 && nc -w 2 127.0.0.1 8081 </dev/null || exit 1
-for attempt in 1 2 3; do nc -w 2 "$LISTENER" {PORT} </dev/null && exit {CONNECTED}; sleep 1; done
-exit 0
+connected=0 denied=0
+while [ $denied -lt 3 ]; do
+  if nc -w 1 "$LISTENER" {PORT} </dev/null; then
+    connected=$((connected + 1)) denied=0
+    [ $connected -lt 10 ] || exit {CONNECTED}
+    sleep 1
+  else
+    denied=$((denied + 1))
+  fi
+done
 """
-"""Exits with CONNECTED if the namespace is not isolated; with 1 if the image lacks a needed program."""
-WITHOUT_TEST = "add --no-network-test if it is safe for the restored pod to reach the live ones"
+"""Exits with CONNECTED if the pod is not isolated; with 1 if the image lacks a needed program.
+
+Some network plugins apply a policy to a new pod only after some seconds.
+"""
+OTHER_IMAGE = "--test-image chooses another image"
+
+INSPECTION = "quorate-inspect"
+"""The first init container of the restored pod."""
+EMPTY = 8
+INSPECT = f"""\
+result={EMPTY}
+for volume; do
+  if [ -n "$(find "$volume" -name lost+found -prune -o -type f -size +0 -print | head -n 1)" ]; then
+    result=0
+  elif find "$volume" -name lost+found -prune >/dev/null; then
+    echo "volume $volume is empty" >>"$0"
+  else
+    echo "volume $volume cannot be read" >>"$0"
+    result=0
+  fi
+done
+[ $# = 0 ] || exit $result
+"""
+"""Exits with EMPTY if none of the folders in its arguments has a file with data. It lists the doubtful ones in the file $0."""
+
+
+def with_inspection(pod: Obj, image: str) -> Obj:
+    """Return the restored pod with a first init container, which tests its isolation and looks at its volumes.
+
+    On an empty volume most start scripts create a new database, which then passes every probe.
+    """
+    spec = pod["spec"]
+    devices = _block_volumes(spec)
+    names = [v["name"] for v in spec["volumes"] if "persistentVolumeClaim" in v and v["name"] not in devices]
+    context = field_at(spec["containers"][0], "securityContext")
+    effective = {**field_at(spec, "securityContext"), **context}
+    if effective.get("runAsNonRoot") and not effective.get("runAsUser"):
+        context = {**context, "runAsUser": 65534}  # The test image would run as root.
+    container = {
+        "name": INSPECTION,
+        "image": image,
+        "command": ["sh", "-c", (TEST + INSPECT).replace("$(", "$$("), "/dev/termination-log", *names],
+        "resources": {"requests": {"cpu": "10m", "memory": "16Mi"}},
+        "securityContext": context,
+        "volumeMounts": [{"name": name, "mountPath": f"/mnt/{name}", "readOnly": True} for name in names],
+        "workingDir": "/mnt",
+    }
+    return with_spec(pod, initContainers=[container, *(spec.get("initContainers") or ())])
+
+
+def _block_volumes(spec: Obj) -> list[str]:
+    containers = (*(spec.get("initContainers") or ()), *spec["containers"])
+    return sorted({device["name"] for c in containers for device in c.get("volumeDevices") or ()})
+
+
+def inspection_of(pod: Obj) -> Obj:
+    """Return the last `terminated` state of the pod's inspection; empty until it has ended once."""
+    statuses = status_of(pod).get("initContainerStatuses") or ()
+    status = next((s for s in statuses if s["name"] == INSPECTION), None)
+    return field_at(status, "state", "terminated") or field_at(status, "lastState", "terminated")
+
+
+def failed_inspection(pod: Obj) -> Stop | None:
+    """Return why the inspection keeps the restored pod from starting; None if it does not."""
+    code = inspection_of(pod).get("exitCode")
+    if code == EMPTY:
+        return Stop("the restored volumes are empty: no file on them has any data")
+    if code == CONNECTED:
+        return Stop(f"the node of {name_of(pod)} does not enforce NetworkPolicies, so the copy was not started")
+    return Stop(f"container {INSPECTION} exited with code {code}; {OTHER_IMAGE}") if code else None
+
+
+def unverified_volumes(pod: Obj) -> list[str]:
+    """Return a sentence for each volume of the restored pod on which the inspection has seen no data."""
+    reported = sanitize(inspection_of(pod).get("message") or "").splitlines()
+    return [*reported, *(f"block volume {name} was not inspected" for name in _block_volumes(pod["spec"]))]
 
 
 def new_object(kind: str, resource: str, namespace: str, name: str, **fields: Any) -> tuple[ObjectRef, Obj]:
@@ -208,7 +299,7 @@ def network_test(namespace: str, image: str) -> Iterator[tuple[ObjectRef, Obj]]:
         "terminationGracePeriodSeconds": 1,
     }
     listening = {"command": ["httpd", "-f", "-p", str(PORT)], "readinessProbe": {"tcpSocket": {"port": PORT}}}
-    testing = {"command": ["sh", "-c", TEST]}
+    testing = {"command": ["sh", "-c", TEST.replace("$(", "$$(")]}
     labels = {"labels": {DRILL: LISTENER}}
     yield new_object(
         "Pod", PODS, namespace, LISTENER, metadata=labels, spec={**pod, "containers": [{**container, **listening}]}
@@ -217,18 +308,21 @@ def network_test(namespace: str, image: str) -> Iterator[tuple[ObjectRef, Obj]]:
     yield new_object("Pod", PODS, namespace, TESTER, spec=spec)
 
 
-def with_address(tester: Obj, listener: Obj) -> Obj:
-    """Return the tester with the address that it must not reach, which is known when the listener runs.
+def with_address(pod: Obj, listener: Obj) -> Obj:
+    """Return the tester or the restored pod with the address that it must not reach, which is known when the listener runs.
 
-    Simulated nodes execute no script: there it makes the same connection, ends with 0 when that has failed, and else never.
+    Simulated nodes execute no script: there the tester makes the same connection, ends with 0 when that has failed, and else never.
     """
     address = listener["status"]["podIP"]
     env = [{"name": "LISTENER", "value": address}]
+    if name_of(pod) != TESTER:
+        inspection, *others = pod["spec"]["initContainers"]
+        return with_spec(pod, initContainers=[{**inspection, "env": env}, *others])
     host = f"[{address}]" if ":" in address else address
     simulated = {"calls": f"{host}:{PORT}", "on-failed-call": "crash", "exit-code": "0"}
     return {
-        **with_annotations(tester, {PREFIX + name: value for name, value in simulated.items()}),
-        "spec": {**tester["spec"], "containers": [{**c, "env": env} for c in tester["spec"]["containers"]]},
+        **with_annotations(pod, {PREFIX + name: value for name, value in simulated.items()}),
+        "spec": {**pod["spec"], "containers": [{**c, "env": env} for c in pod["spec"]["containers"]]},
     }
 
 
@@ -245,11 +339,12 @@ def unfinished_test(pod: Obj) -> Wait | Stop | None:
     if CONNECTED in codes:
         return Stop(
             "this cluster does not enforce NetworkPolicies, so the restored pod could join the live ones. "
-            "Nothing was restored; " + WITHOUT_TEST
+            "Nothing was restored. The test needs a network plugin that enforces them"
         )
-    return Stop(f"network isolation could not be tested: choose another image with --test-image, or {WITHOUT_TEST}")
+    return Stop(f"network isolation could not be tested: {OTHER_IMAGE}")
 
 
 def _wait(until: str, pod: Obj) -> Wait:
-    reason = pod_problem(pod) or f"pod {name_of(pod)} is still {phase(pod) or 'Pending'}"
-    return Wait(until, 5 * MINUTE, f"{reason}; {WITHOUT_TEST}")
+    return Wait(
+        until, 5 * MINUTE, f"pod {name_of(pod)} is still {phase(pod) or 'Pending'}; {OTHER_IMAGE}", about=(pod,)
+    )

@@ -28,12 +28,14 @@ RESTORE_TEST = """\
 Examples:
   quorate claims restore-test sts/db --secret db-password
   quorate claims restore-test sts/db \\
-      --check-command 'kubectl exec $POD -- pg_isready'
+      --check-command 'kubectl exec $POD -- psql -U postgres -Atc \\
+          "select 1 from orders limit 1" | grep -q 1'
   quorate claims restore-test --history -n prod
   quorate claims restore-test sts/db --clean-up
 
 One pod starts from the newest VolumeSnapshot or Velero backup, in a temporary namespace without network access. The StatefulSet,
-its PVCs and its backups are only read.
+its PVCs and its backups are only read. The test fails if the restored volumes are empty. Let the check read your own data:
+a new, empty database answers a ping too.
 
 Exit codes: 0 restorable, or the pod starts if there is no check; 1 failed or refused; 2 error; 130 interrupted.
 """
@@ -97,8 +99,8 @@ def delete(given: Input, no_backup: bool, yes: bool, dry_run: bool, output: str)
 @option("--check-command", default="", help="Shell command that verifies the data of $POD in $NAMESPACE.")
 @repeatable("--secret", "secrets", metavar="NAME", help="Copy this Secret (repeatable); others get dummy values.")
 @option("--timeout", "deadline", type=DURATION, default="1h", help="How long to wait for each step.")
-@option("--test-image", help="Image with sh, nc and httpd, to test network isolation.")
-@flag("--no-network-test", help="Do not verify that the cluster enforces NetworkPolicies.")
+@option("--test-image", help="Image with sh, find, nc and httpd, to test isolation and look at the files.")
+@flag("--no-network-test", hidden=True, help="Has no effect.")
 @flag("--keep", help="Leave the restored pod running until --clean-up.")
 @flag("--clean-up", help="Only delete what earlier tests have left.")
 @flag("--history", help="Only show the results of earlier tests.")
@@ -118,13 +120,14 @@ def restore_test(
     from quorate.change.restore_run import RestoreTestOptions, RestoreTestRun, history_formats
     from quorate.change.restored_pod import TEST_IMAGE
 
-    refuse_if(no_network_test and test_image, "--test-image cannot be used with --no-network-test")
     refuse_if(history and clean_up, "--history cannot be used with --clean-up")
     if history:
         return history_formats(given).print(output)
     if not clean_up:
         check_consent(yes=yes, dry_run=dry_run)
-    test = RestoreTestRun(
-        given, RestoreTestOptions(test_image="" if no_network_test else test_image or TEST_IMAGE, **options), output
-    )
+    test = RestoreTestRun(given, RestoreTestOptions(test_image=test_image or TEST_IMAGE, **options), output)
+    if no_network_test:
+        test.printer.note(
+            ["--no-network-test has no effect any more: a copy without isolation can join the live members"]
+        )
     return test.clean_up(dry_run=dry_run) if clean_up else test.start(yes=yes, dry_run=dry_run)

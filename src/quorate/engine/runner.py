@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, field, replace
-from functools import partial
+from functools import cached_property, partial
 from typing import Any, Literal
 
 from quorate.engine.group_view import GroupReader, GroupView
@@ -11,6 +11,7 @@ from quorate.engine.record import reason_to_leave
 from quorate.engine.steps import Act, Ask, Check, Decision, Do, Done, Read, Stop, SwitchOver, Wait, WhichNodes
 from quorate.engine.switchover import LiveGroup, switch_over
 from quorate.engine.view import SetView, read_view
+from quorate.engine.waits import WaitExplainer
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.objects import uid_of
@@ -169,6 +170,10 @@ class _Run:
     def is_missing(self) -> bool:
         return isinstance(self.view, SetView) and self.view.is_missing
 
+    @cached_property
+    def explainer(self) -> WaitExplainer:
+        return WaitExplainer(self.writer)
+
     def to_the_end(self) -> Done | Stop:
         has_failed = False
         while True:
@@ -277,6 +282,11 @@ class _Run:
         if self.waiting is not None:
             self.waited[self.waiting[0]] += self.writer.now - self.waiting[1]
         waited = self.waited[wait.until]
+        if waited >= min(BRIEF, wait.within):  # Right after a write, the status is still about the state before it.
+            explained = self.explainer.explain(wait)
+            if isinstance(explained, Stop):
+                return explained
+            wait = explained
         text = wait.with_hint if wait.detail and waited >= HINT_AFTER else wait.text
         has_news = text != self.shown[0] and self.writer.now - self.shown[1] >= DETAIL_INTERVAL
         is_new = self.waiting is None or self.waiting[0] != wait.until

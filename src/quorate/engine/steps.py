@@ -34,6 +34,7 @@ class Wait:
     awaited    the write by another client that ends it; a simulation sends it itself
     detail     how it stands now. Unlike `until` it may change without starting the time again
     is_brief   it takes seconds, during which a member is down, so it is checked more often and not reported at first
+    about      the objects that it waits for, None for a missing one. Their first error becomes `detail`; a final one ends it
     """
 
     until: str
@@ -43,6 +44,7 @@ class Wait:
     awaited: "Do | None" = None
     detail: str = ""
     is_brief: bool = False
+    about: Sequence[Obj | None] = field(default=(), compare=False, kw_only=True)
 
     @property
     def text(self) -> str:

@@ -1,7 +1,7 @@
 """The state on which a change decides: a StatefulSet, its pods and its PVCs."""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 
 from quorate.kube import Obj
@@ -71,6 +71,10 @@ class SetView:
         """Return the names of those that do not exist, are being deleted, or are not ready."""
         pods = ((i, self.pods.get(i)) for i in members)
         return [pod_name(self.name, i) for i, pod in pods if pod is None or is_terminating(pod) or not is_ready(pod)]
+
+    def pods_named(self, names: Collection[str]) -> list[Obj]:
+        """Return those of these pods of the StatefulSet that exist."""
+        return [pod for pod in self.pods.values() if name_of(pod) in names]
 
     def time_until_ready_for(self, ordinal: int, seconds: int) -> Duration:
         """Return how long it takes until a ready pod has been so for these seconds; 0 if it has."""

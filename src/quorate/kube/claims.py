@@ -10,6 +10,7 @@ from quorate.kube.objects import (
     annotations_of,
     created_at,
     field_at,
+    has_condition,
     is_terminating,
     labels_of,
     name_of,
@@ -243,6 +244,35 @@ def is_growing(claim: Obj) -> bool:
     """Whether a PVC's volume is smaller than its request."""
     capacity = (status_of(claim).get("capacity") or {}).get("storage")
     return bool(capacity) and compare(capacity or "0", requested_storage(claim)) < 0
+
+
+def actual_storage(claim: Obj) -> str:
+    """Return the capacity in a PVC's status, as a quantity; "0" until it is bound."""
+    return str(field_at(claim, "status", "capacity").get("storage") or "0")
+
+
+def is_expansion_infeasible(claim: Obj) -> bool:
+    """Whether the driver has refused the PVC's present request for good. After a new request the old status stays for a while."""
+    state = field_at(claim, "status", "allocatedResourceStatuses").get("storage")
+    tried = field_at(claim, "status", "allocatedResources").get("storage") or requested_storage(claim)
+    return (
+        state in ("ControllerResizeInfeasible", "NodeResizeInfeasible")
+        and compare(tried, requested_storage(claim)) == 0
+    )
+
+
+def has_failed_to_expand(claim: Obj) -> bool:
+    """Whether the driver has answered an expansion with an error, so that the disk still has its old size."""
+    state = field_at(claim, "status", "allocatedResourceStatuses").get("storage")
+    return is_growing(claim) and (
+        state == "ControllerResizeInfeasible" or has_condition(claim, "ControllerResizeError")
+    )
+
+
+def can_lower_request(claim: Obj, size: str) -> bool:
+    """Whether a failed expansion can be retried with this smaller size, which must exceed the capacity (KEP-1790)."""
+    is_between = compare(actual_storage(claim), size) < 0 < compare(requested_storage(claim), size)
+    return is_between and has_failed_to_expand(claim)
 
 
 def is_on_nodes(name: str) -> bool:

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from quorate.kube import Obj
 from quorate.kube.claims import annotation
-from quorate.kube.objects import status_of, uid_of
+from quorate.kube.objects import is_terminating, status_of, uid_of
 
 GROUP = "snapshot.storage.k8s.io"
 SNAPSHOTS, CONTENTS, CLASSES = (
@@ -27,6 +27,11 @@ OF_CLAIM, RESTORING, HANDLE = "snapshots-of-claim", "restoring", "volume-handle"
 
 def is_ready(snapshot: Obj) -> bool:
     return status_of(snapshot).get("readyToUse") is True
+
+
+def is_restorable(snapshot: Obj) -> bool:
+    """Whether a PVC can be created from a VolumeSnapshot. A Terminating one still says that it is ready."""
+    return is_ready(snapshot) and not is_terminating(snapshot)
 
 
 def source_claim(snapshot: Obj) -> str:

@@ -9,7 +9,7 @@ from quorate.kube.indexer import key_of
 from quorate.kube.objects import controller_of, field_at, label_of, labels_of, name_of, status_of, uid_of
 from quorate.kube.pod import claim_names, condition, is_finished
 from quorate.kube.stateful_sets import CLAIMS, PODS, STATEFULSETS, claim_name, ordinals, parse_pod_name, pod_name
-from quorate.kube.volume_snapshots import SNAPSHOTS, is_ready, source_claim
+from quorate.kube.volume_snapshots import SNAPSHOTS, is_restorable, source_claim
 from quorate.model.backups import taken_at
 from quorate.model.events import about_of, created_at, instant, transition_at
 from quorate.model.evidence import Evidence
@@ -212,7 +212,7 @@ def _set_name(claim: Obj, prefix: str) -> str:
 def _backups(seen: Evidence) -> dict[Key | str, Instant]:
     """Return the times of the last backups by PVC key (VolumeSnapshots) or uid (Velero)."""
     found: dict[Key | str, Instant] = {}
-    for snapshot in filter(is_ready, seen.list(SNAPSHOTS)):
+    for snapshot in filter(is_restorable, seen.list(SNAPSHOTS)):
         key = snapshot["metadata"]["namespace"], source_claim(snapshot)
         found[key] = max(found.get(key, 0), taken_at(snapshot))
     for backup in (b for resource in VELERO for b in seen.list(resource) if status_of(b).get("phase") == "Completed"):
