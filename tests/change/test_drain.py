@@ -386,8 +386,8 @@ def test_without_answers_readiness_counts() -> None:
     scene = Scene(leaders=["db-0"])
     scene.false.update(dict.fromkeys(scene.pods, fails("forbidden")))
     members = scene.watch("db")
-    assert scene.drain(*BOTH) == {}
-    assert "cannot be queried" in scene.plan.notes[0]
+    assert scene.drain(*BOTH, exec=False) == {}
+    assert "are not queried" in scene.plan.notes[0]
     assert (scene.steps_done, min(members)) == (["evict db-0", "evict db-1"], 2)
 
 

@@ -18,7 +18,7 @@ from quorate.cli.main import app
 from quorate.diagnose.case import Case
 from quorate.diagnose.detection import findings_of
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.model.disruption import gate
+from quorate.model.gate import gate
 
 CASES = sorted((Path(__file__).parent / "cases").glob("*.json"))
 

@@ -20,7 +20,7 @@ DENIED = dict.fromkeys(("db-0", "db-1", "db-2"), fails("denied"))
         ({}, {}, True, "# in container db of db-1\netcdctl move-leader ID-OF-db-0"),
         ({}, {"no_switchover": True}, True, "db-1 is restarted without a switchover"),
         ({}, {"exec": False}, False, "the members are not queried (--no-exec)"),
-        ({"false": DENIED}, {}, False, "the members cannot be queried (db-0 refused the login)"),
+        ({"image": "example.com/app:1"}, {}, False, "the members cannot be queried (no query for"),
         ({"false": dict.fromkeys(DENIED, fails("timeout"))}, {}, True, "member unresponsive (db-0, db-1, db-2)"),
         ({"false": DENIED}, {"exec": True}, True, "db-0, db-1, db-2: refused the login"),
         (

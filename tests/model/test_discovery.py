@@ -6,8 +6,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.model.discovery import application_of, can_lose, namespace_in
+from quorate.model.discovery import application_of, namespace_in
 from quorate.model.evidence import Evidence, collect
+from quorate.model.gate import can_lose
 
 Obj = dict[str, Any]
 
@@ -176,7 +177,9 @@ def test_the_software_decides(image: str, states: str, lost: list[int], allowed:
     (application,) = namespace_in(found, "prod").applications
     decision = application.can_lose([f"db-{i}" for i in lost])
     assert decision.allowed == allowed and reason in decision.reason and bool(reason) == bool(decision.reason)
-    assert can_lose(found, [pod(i, states[i] == "+") for i in lost]) == decision
+    gated = can_lose(found, [pod(i, states[i] == "+") for i in lost])
+    assert gated.allowed == allowed
+    assert gated.reason.partition("the members of db were not asked")[0].rstrip("; ") == decision.reason
 
 
 def test_the_only_copy_of_data_stays() -> None:

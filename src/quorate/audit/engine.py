@@ -23,7 +23,7 @@ from quorate.kube.objects import spec_of, without
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.model.command import Command
 from quorate.model.discovery import MAX_MEMBERS, judged_workload, not_judged_in, not_judged_workload, written_ref
-from quorate.model.disruption import gate, restarts_pods
+from quorate.model.disruption import restarts_pods
 from quorate.model.evidence import UNREFERENCED, Evidence
 from quorate.model.finding import (
     SEVERITIES,
@@ -37,6 +37,7 @@ from quorate.model.finding import (
     mildest,
 )
 from quorate.model.fix import Create, Edit, Fix, ObjectRef, Patch, apply_actions
+from quorate.model.gate import gate
 from quorate.model.manifests import shown_place
 from quorate.model.not_judged import (
     NOT_DEPLOYED,

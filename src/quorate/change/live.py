@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from functools import cached_property, partial
 from typing import Any, NoReturn
 
@@ -14,8 +15,22 @@ from quorate.engine.group_view import GroupReader, GroupView
 from quorate.engine.plan import Rehearsal
 from quorate.engine.record import kind_of
 from quorate.engine.report import ChangePrinter
-from quorate.engine.runner import MANAGER, Judge, after_reading
-from quorate.engine.steps import Act, Ask, Begin, Check, Do, Done, Machine, Stop, SwitchOver, Wait, WhichNodes
+from quorate.engine.runner import MANAGER, Judge, Show, after_reading
+from quorate.engine.session import Outcome, Proposal, Session
+from quorate.engine.steps import (
+    Act,
+    Ask,
+    Begin,
+    Check,
+    Do,
+    Done,
+    Machine,
+    RefusedError,
+    Stop,
+    SwitchOver,
+    Wait,
+    WhichNodes,
+)
 from quorate.engine.view import CONFIG_MAPS, SetView, read_view
 from quorate.errors import UsageError
 from quorate.inputs.given import Input
@@ -38,7 +53,6 @@ from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.cluster.writer import live_writer
 from quorate.sources.members import Members
 from quorate.sources.silences import Silencer, silenced, tail_after_restarts
-from quorate.system.signals import interrupted_by_signals
 
 MACHINES = {m.kind: m for m in (resize.MACHINE, rollout.MACHINE, scale.MACHINE, adopt.MACHINE)}
 LOG_LINES = 5
@@ -47,6 +61,21 @@ LOG_LINES = 5
 def _identity(view: SetView) -> tuple[Any, ...]:
     meta = view.obj["metadata"] if view.obj is not None else {}
     return meta.get("uid"), meta.get("generation"), view.record is None
+
+
+@dataclass
+class _Progress:
+    """What the report of a change needs to know of its simulation and its run.
+
+    rehearsal       None if the change was not simulated
+    before          the StatefulSet when the run began
+    refusal_notes   how to go on after a refusal
+    """
+
+    notes: list[str]
+    rehearsal: Rehearsal | None = None
+    before: SetView | None = None
+    refusal_notes: Sequence[str] = ()
 
 
 class LiveChange:
@@ -84,7 +113,14 @@ class LiveChange:
         """Query the members before the plan. A change in progress goes on as `recorded`. `pods`: those that restart."""
         with progress() as report:
             report("querying the members")
-            return ask_first(self.groups, self.view, options, recorded, pods)
+            return ask_first(self.groups, self.view, options, recorded, pods, is_live=self.given.is_live)
+
+    def handle(self, command: Callable[[], int]) -> int:
+        """Return the exit code of a command, and report a RefusedError that it raises."""
+        try:
+            return command()
+        except RefusedError as refusal:
+            return self.end("refused", str(refusal))
 
     def next_step(self, queries: bool | None = None) -> Do | Wait | Check | SwitchOver | Act | WhichNodes | Stop | Done:
         """Return what the change in progress would do now. With `queries` False no member is queried for that."""
@@ -132,47 +168,86 @@ class LiveChange:
         overrules   whether a new change goes on although it fails in the simulation
         group       as it is now
         """
-        view, printer, planned = self.view, self.printer, None
-        restarts: tuple[str, ...] | None = None
-        if view.record is None:
-            notes = (*notes, *notes_on_nodes(view, self.writer.list_if_allowed("nodes", "")))
-        if not view.is_missing or view.record is None or dry_run or self.machine is not resize.MACHINE:
-            try:
-                rehearsal = self._rehearse(begin, new, group)
-            except ClusterError as error:
-                if view.record is None or dry_run:
-                    raise
-                notes = (*notes, f"the change could not be simulated: {error}")
-            else:
-                printer.data["plan"], planned = rehearsal.data(), rehearsal.planned
-                restarts = rehearsal.restarted
-                title = f"Plan for {view.ref.full_name}. Result: {rehearsal.outcome}"
-                if isinstance(rehearsal.result, Done):
-                    notes = (*notes, *rehearsal.result.notes)
-                elif not rehearsal.result.wanted:
-                    failure = f"the simulation failed: {rehearsal.result.reason}"
-                    if self.unread:
-                        raise UsageError(f"the result is unknown: the input lacks {self.unread}, and {failure}")
-                    if view.record is None and not overrules:
-                        return self.end("refused", failure, self._doubts(rehearsal.result))
-                    if yes and must_work:
-                        anyway = "To continue anyway, run it without --yes and confirm."
-                        return self.end("refused", f"{failure}\n{anyway}", (), self.next_commands)
-                    title = f"{view.ref.full_name}: {failure}"
-                    printer.noted.add(failure)
-                    notes = (*notes, failure)  # A half-done change must still be resumed or aborted.
-                printer.plan(title, rehearsal, notes)
-        else:
-            printer.say(f"{view.ref.argument} does not exist, so lost pods are not replaced. It is recreated first.")
-        if dry_run:
-            return printer.planned(notes)
-        if not yes and not printer.ask():
-            return self.end("declined", "Nothing was changed.")
-        return self._perform(
-            partial(begin_and_run, begin=begin, judge=judge, planned=planned, groups=self.groups), notes, restarts
-        )
+        view = self.view
+        state = _Progress(list(notes))
 
-    def _doubts(self, stop: Stop) -> list[str]:
+        def simulate() -> Proposal:
+            self._simulate(state, begin, new, group, dry_run=dry_run)
+            title = self._judge_simulation(state, must_work=yes and must_work, overrules=overrules)
+            return Proposal(
+                show=partial(self._show_plan, title, state),
+                run=partial(self._run, state, begin, judge),
+                locks=self._other_workloads(group),
+                record_of=view.ref if view.record is None else None,
+            )
+
+        resumes = view.record is not None
+        session = Session(
+            self.machine.kind, [view.ref], self.writer, self.printer, resumes=resumes, is_live=self.given.is_live
+        )
+        return self._report(session.execute(simulate, yes=yes, dry_run=dry_run), state)
+
+    def _other_workloads(self, group: GroupView | None) -> list[ObjectRef]:
+        """Return the workloads with further members of its group, which must not be restarted at the same time.
+
+        One that has an unfinished change of its own does not keep this one from being resumed or aborted.
+        """
+        workloads = group.application.workloads if group and group.application else ()
+        others = [ObjectRef.of(workload.obj) for workload in workloads if workload.name != self.view.name]
+        if self.view.record is None:
+            return others
+        return [ref for ref in others if read_view(self.writer, ref.namespace, ref.name).record is None]
+
+    def _simulate(
+        self, state: _Progress, begin: Begin | None, new: Sequence[Obj], group: GroupView | None, *, dry_run: bool
+    ) -> None:
+        view = self.view
+        is_unfinished = view.record is not None and not dry_run
+        if view.record is None:
+            state.notes += notes_on_nodes(view, self.writer.list_if_allowed("nodes", ""))
+        if is_unfinished and view.is_missing and self.machine is resize.MACHINE:
+            self.printer.say(
+                f"{view.ref.argument} does not exist, so lost pods are not replaced. It is recreated first."
+            )
+            return
+        try:
+            state.rehearsal = self._rehearse(begin, new, group)
+        except ClusterError as error:
+            if not is_unfinished:
+                raise
+            state.notes.append(f"the change could not be simulated: {error}")
+        else:
+            self.printer.data["plan"] = state.rehearsal.data()
+
+    def _judge_simulation(self, state: _Progress, *, must_work: bool, overrules: bool) -> str | None:
+        """Return the title of the plan; None without a simulation. Raises RefusedError, UsageError."""
+        if state.rehearsal is None:
+            return None
+        result = state.rehearsal.result
+        if isinstance(result, Done):
+            state.notes += result.notes
+        if isinstance(result, Done) or result.wanted:
+            return f"Plan for {self.view.ref.full_name}. Result: {state.rehearsal.outcome}"
+        failure = f"the simulation failed: {result.reason}"
+        if self.unread:
+            raise UsageError(f"the result is unknown: the input lacks {self.unread}, and {failure}")
+        if self.view.record is None and not overrules:
+            state.refusal_notes = self._notes_on_failure(result)
+            raise RefusedError(failure)
+        if must_work:
+            raise RefusedError(failure, "To continue anyway, run it without --yes and confirm.")
+        # A half-done change must still be resumed or aborted.
+        self.printer.noted.add(failure)
+        state.notes.append(failure)
+        return f"{self.view.ref.full_name}: {failure}"
+
+    def _show_plan(self, title: str | None, state: _Progress) -> None:
+        if title and state.rehearsal:
+            self.printer.plan(title, state.rehearsal, state.notes)
+        else:
+            self.printer.note(state.notes)
+
+    def _notes_on_failure(self, stop: Stop) -> list[str]:
         """Return a note on how to go on after a simulation that has failed."""
         if "exceeded quota" in stop.reason:
             return [f"raise the quota for the time of the change: {describe('resourcequota', n=self.view.namespace)}"]
@@ -186,33 +261,34 @@ class LiveChange:
             f"the simulated cluster does not model {unknown}. If one of them makes the difference, add --ignore-simulation"
         ]
 
-    def _perform(
-        self, run: Callable[..., Done | Stop], notes: tuple[str, ...], restarts: tuple[str, ...] | None
-    ) -> int:
-        """Do what was agreed to. `restarts` are the pods that restarted in the simulation; None without one."""
-        view, printer = self.view, self.printer
+    def _run(self, state: _Progress, begin: Begin | None, judge: Judge, show: Show) -> Done | Stop:
+        """Do what was agreed to. Raises RefusedError."""
+        view = self.view
         now = read_view(self.writer, view.namespace, view.name)  # The answer may have taken an hour.
         if view.record is None and _identity(now) != _identity(view):
-            return self.end(
-                "refused", f"{view.ref.argument} has changed since the plan was made: run the command again"
-            )
+            raise RefusedError(f"{view.ref.argument} has changed since the plan was made: run the command again")
         if view.record is not None and now.record is None:
-            return self.end("unneeded", f"the {self.machine.kind} of {view.ref.argument} has already ended")
-        state = "stopped"
-        try:
-            with interrupted_by_signals():
-                act = partial(run, self.writer, now, machine=self.machine, show=printer.step)
-                result = self._run_quietly(act, now, may_restart=restarts != ())
-        except KeyboardInterrupt as interrupt:
-            state, result = "interrupted", Stop(f"interrupted\n{interrupt}".rstrip())
-        if isinstance(result, Done):
-            printer.noted.difference_update(result.notes)  # The plan had them, but that was long ago.
-        if restarts is not None:
-            notes = (*notes, *self._surprises(now, restarts))
-        if isinstance(result, Stop):
-            notes = (*notes, *self.notes_on_crash(result))
-            return self.end("paused" if result.wanted else state, result.reason, notes, self.next_commands)
-        return self.end("done", result.summary, tuple(dict.fromkeys((*result.notes, *notes))))
+            return Done(f"the {self.machine.kind} of {view.ref.argument} has already ended")
+        state.before = now
+        planned = state.rehearsal.planned if state.rehearsal else None
+        act = partial(begin_and_run, self.writer, now, begin, self.machine, show, judge, planned, self.groups)
+        return self._run_quietly(act, now, may_restart=state.rehearsal is None or bool(state.rehearsal.restarted))
+
+    def _report(self, outcome: Outcome, state: _Progress) -> int:
+        if outcome.state == "refused":
+            commands = self.next_commands if self.view.record is not None else {}
+            return self.end("refused", outcome.message, state.refusal_notes, commands)
+        if outcome.state == "done" and state.before is None:
+            return self.end("unneeded", outcome.message)
+        notes = state.notes
+        if state.before and state.rehearsal:
+            notes += self._surprises(state.before, state.rehearsal.restarted)
+        if isinstance(outcome.result, Stop):
+            notes += self.notes_on_crash(outcome.result)
+        if isinstance(outcome.result, Done):
+            self.printer.noted.difference_update(outcome.result.notes)  # The plan had them, but that was long ago.
+            notes = list(dict.fromkeys((*outcome.result.notes, *notes)))
+        return self.printer.report(outcome, notes, self.next_commands)
 
     def notes_on_crash(self, stop: Stop) -> Iterator[str]:
         """Yield the last lines of a container that has crashed; without any, its diagnosis."""

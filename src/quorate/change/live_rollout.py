@@ -55,6 +55,10 @@ class RolloutOptions(MemberOptions):
     yes: bool = False
     dry_run: bool = False
 
+    @property
+    def has_checks(self) -> bool:
+        return bool(self.check_command or self.check_query)
+
     def plan_fields(self) -> dict[str, Any]:
         """Return the fields of the Plan that were given."""
         of_plan = {
@@ -296,7 +300,7 @@ def _continue(change: LiveChange, verb: str, judge: Judge, options: RolloutOptio
     first = FirstAnswers()
     if not goes_back or machine.restores_pods(view, recorded):
         plan = recorded.settings
-        first = change.ask_first(options, Recorded(plan.queries, plan.switchover, recorded.old))
+        first = change.ask_first(options, Recorded(plan.queries, plan.switchover, recorded.old, plan.needs_checks))
     begin = partial(machine.abort if verb == "abort" else machine.promote, **options.plan_fields(), **first.fields)
     return change.start(
         begin,

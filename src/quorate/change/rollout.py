@@ -67,6 +67,7 @@ class Plan:
     queries    whether the members are queried. Then a missing answer holds the rollout back
     switchover whether a leader hands over before its restart
     ignored    the ids of the problems that do not hold a restart back
+    needs_checks   whether the user's checks stand in for the members' answers, so that each pod has to pass them
     """
 
     batch: int = 1
@@ -79,6 +80,7 @@ class Plan:
     queries: bool = False
     switchover: bool = True
     ignored: Sequence[str] = ()
+    needs_checks: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -710,7 +712,7 @@ def _judge(
         is_fresh = ordinal in fresh
         if waiting := _not_yet_good(view, change, ordinal, available if is_fresh else 0, is_fresh=is_fresh):
             return waiting
-    if not fresh or not (is_last or len(fresh) >= (plan.batch if judged else 1)):
+    if not fresh or not (is_last or len(fresh) >= (plan.batch if judged and not plan.needs_checks else 1)):
         return None
     for ordinal in fresh:
         if waiting := _not_yet_good(view, change, ordinal, max(plan.dwell, available), is_fresh=True):

@@ -20,7 +20,7 @@ EXIT_CODES = "Exit codes: 0 done, planned or paused; 1 refused or stopped; 2 err
 exec_option = click.option(
     "--exec/--no-exec",
     default=None,
-    help="Query the members through pods/exec and port-forwards; by default, if that works.",
+    help="Query the members through pods/exec and port-forwards. --no-exec relies on readiness alone.",
 )
 ignore_simulation = flag(
     "--ignore-simulation", help="Go on although the simulation fails, e.g. for a provisioner that it does not model."

@@ -183,5 +183,5 @@ def _run(verb: str, given: Input, output: str, cluster_label: str | None = None,
         name not in ("", change.view.name), f"--replicas names {name}, but the target is {change.view.ref.argument}"
     )
     if replicas or (verb and change.view.record is not None and kind_of(change.view.record) == KIND):
-        return run_scale(change, verb, replicas, ResizeOptions(**options))
-    return run_resize(change, verb, ResizeOptions(**options))
+        return change.handle(lambda: run_scale(change, verb, replicas, ResizeOptions(**options)))
+    return change.handle(lambda: run_resize(change, verb, ResizeOptions(**options)))

@@ -149,4 +149,5 @@ def _run(verb: str, given: Input, output: str, cluster_label: str | None = None,
     options = RolloutOptions(prometheus=given.prometheus, **values)
     refuse_if(options.check_query and not options.prometheus, "--check-query needs --prometheus URL")
     silencer = silencer_for(given.alertmanager, cluster_label, "quorate rollout") if given.alertmanager else None
-    return run_rollout(LiveChange(given, MACHINE, output, silencer), verb, options)
+    change = LiveChange(given, MACHINE, output, silencer)
+    return change.handle(lambda: run_rollout(change, verb, options))

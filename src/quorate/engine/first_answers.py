@@ -11,9 +11,12 @@ from quorate.engine.switchover import candidates, commands_of, section_of, succe
 from quorate.engine.view import SetView
 from quorate.errors import UsageError
 from quorate.kube import Obj
+from quorate.model import gate as model_gate
+from quorate.model.gate import NOT_ASKED, has_answers, why_not_asked
 from quorate.model.status.group import GroupStatus, MemberStatus
 
 MAX_LINES = 16
+BY_READINESS = "so only readiness shows that a pod is back, and there is no switchover"
 
 
 @dataclass(frozen=True)
@@ -24,13 +27,24 @@ class MemberOptions:
     no_switchover: bool = False
     ignore_problem: Sequence[str] = ()
 
+    @property
+    def has_checks(self) -> bool | None:
+        """Whether the user has given a check of each restarted pod; None if the command takes none."""
+        return None
+
 
 class Recorded(NamedTuple):
-    """Of a change in progress: whether it queries the members, whether it switches over, and the pod template before it."""
+    """The settings of a change in progress.
+
+    queries, switchover   whether it queries the members, and whether it switches over
+    template              the pod template before it
+    needs_checks          whether the user's checks stand in for the members' answers
+    """
 
     queries: bool
     switchover: bool
     template: Obj | None = None
+    needs_checks: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,39 +69,63 @@ def ask_first(
     options: MemberOptions,
     recorded: Recorded | None = None,
     pods: Collection[str] | None = None,
+    *,
+    is_live: bool = True,
 ) -> FirstAnswers:
-    """Query the members, and fall back on labels and locks if none answers. Raises RequestError, UsageError.
+    """Query the members, and decide what the change relies on. Raises RequestError, UsageError.
 
-    There is no fallback if the user demands answers, or the members have answered earlier in this change.
+    If none answers, it relies on readiness. For replicated software that takes --no-exec or a check of the user's, else
+    RefusedError is raised. Once the members have answered, the change needs their answers to its end.
 
-    pods   the names of those that will be restarted; by default all of the StatefulSet
+    pods      the names of those that will be restarted; by default all of the StatefulSet
+    is_live   False for manifests and dumps, whose plan only notes that refusal
     """
     if wrong := [id for id in options.ignore_problem if id not in IGNORABLE]:
         raise UsageError(f"--ignore-problem {wrong[0]}: expected one of {', '.join(IGNORABLE)}")
     if not view.members:
         return FirstAnswers()
-    demanded = recorded.queries if options.exec is None and recorded else options.exec
+    demanded = options.exec
+    if demanded is None and recorded and not recorded.needs_checks:
+        demanded = recorded.queries
     switchover = not options.no_switchover and (recorded is None or recorded.switchover)
     fields: dict[str, Any] = {"queries": False, "switchover": switchover}
     if options.ignore_problem:
         fields["ignored"] = list(options.ignore_problem)
-    why = "--no-exec" if options.exec is False else "as so far in this change; --exec queries them"
-    reason = f"the members are not queried ({why})"
-    if demanded is not False:
-        group = groups.read(view, queries=True, template=recorded.template if recorded else None)
-        status = group.status
-        assert status is not None
-        # A member that is too slow can be queried: that is a problem of the group, and no reason to do without its answers.
-        if demanded or any(m.state or m.answer.outcome in ("timeout", "cut") for m in status.members):
-            notes = [*_notes_on_members(status)]
-            own = view.members.values() if pods is None else pods
-            if leader := next((m for m in status.leaders if m.name in own and candidates(m)), None):
-                note, fields["switchover"] = _note_on_switchover(leader, is_wanted=switchover)
-                notes.append(note)
-            return FirstAnswers(group, tuple(notes), fields | {"queries": True})
-        reason = f"the members cannot be queried ({_failures(status)})"
-    note = f"{reason}, so only readiness shows that a pod is back, and there is no switchover"
+    if recorded and recorded.needs_checks:
+        fields["needs_checks"] = False
+    if demanded is False:
+        why = "--no-exec" if options.exec is False else "as so far in this change; --exec queries them"
+        note = f"the members are not queried ({why}), {BY_READINESS}"
+        return FirstAnswers(groups.read(view, queries=False), (note,), fields)
+    group = groups.read(view, queries=True, template=recorded.template if recorded else None)
+    status = group.status
+    assert status is not None
+    own = view.members.values() if pods is None else pods
+    if demanded or has_answers(status):
+        notes = [*_notes_on_members(status)]
+        if leader := next((m for m in status.leaders if m.name in own and candidates(m)), None):
+            note, fields["switchover"] = _note_on_switchover(leader, is_wanted=switchover)
+            notes.append(note)
+        return FirstAnswers(group, tuple(notes), fields | {"queries": True})
+    note = f"{why_not_asked(status)}, {BY_READINESS}"
+    if any(blocker.id == NOT_ASKED for blocker in model_gate.Gate(status).blockers(own)):
+        if options.has_checks:
+            fields["needs_checks"] = True
+            note = f"{why_not_asked(status)}, so your checks show that a pod is back, and there is no switchover"
+        elif is_live:
+            raise RefusedError(*_without_answers(status, options))
+        else:
+            note += ". A live cluster is changed that way only with --no-exec"
     return FirstAnswers(groups.read(view, queries=False), (note,), fields)
+
+
+def _without_answers(status: GroupStatus, options: MemberOptions) -> Iterator[str]:
+    application = status.application
+    yield f"{application.name} runs replicated {application.software.name}, and {why_not_asked(status)}."
+    yield "A pod can be Ready before its member has caught up. Stopping the next one then may stop writes, or lose some."
+    if options.has_checks is not None:
+        yield "To verify each pod yourself, add --check-command or --check-query."
+    yield "To rely on readiness alone, add --no-exec."
 
 
 def check_group(view: SetView, group: GroupView, ignored: Collection[str] = ()) -> None:
@@ -96,16 +134,16 @@ def check_group(view: SetView, group: GroupView, ignored: Collection[str] = ()) 
         return
     own = view.members.values()
     gate = Gate(view, group, 0, pending=own, ignored=ignored)
-    objections = [gate.objections(member) for member in status.members if member.name in own]
+    blockers = [gate.blockers(member.name) for member in status.members if member.name in own]
     has_problem = status.unknowns or any(problem.id not in ignored for problem in status.problems)
     is_lagging = any(member.is_behind for member in status.members) and not has_problem
-    if objections and all(objections) and not is_lagging:
-        fewest = min(objections, key=len)
-        way_on = gate.way_on(fewest)
+    if blockers and all(blockers) and not is_lagging:
+        fewest = min(blockers, key=len)
+        remediation = gate.remediation(fewest)
         raise RefusedError(
             f"no pod of {view.ref.argument} can be restarted safely now:",
-            *dict.fromkeys(objection.text for objection in fewest),
-            way_on[0].upper() + way_on[1:],
+            *dict.fromkeys(blocker.text for blocker in fewest),
+            remediation[0].upper() + remediation[1:],
         )
 
 
@@ -116,13 +154,6 @@ def _shortened(note: str) -> str:
         if len(lines) <= MAX_LINES
         else "\n".join((*lines[:2], f"# a script of {len(lines) - 2} lines: --dry-run prints it"))
     )
-
-
-def _failures(status: GroupStatus) -> str:
-    member = status.members[0]
-    if member.answer.outcome == "not-asked":
-        return member.answer.detail or member.answer.failure
-    return f"{member.name} {member.answer.failure}"
 
 
 def _notes_on_members(status: GroupStatus) -> Iterator[str]:

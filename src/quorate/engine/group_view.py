@@ -30,12 +30,14 @@ class GroupView:
     status       None if the members were not queried
     routes       Service -> the IP addresses to which it sends clients, for those that follow the leader
     had_leader   whether an earlier answer in this run named a leader
+    application  with its pods in all workloads; None if it was not read
     """
 
     leaders: Leaders = NO_LEADERS
     status: GroupStatus | None = None
     routes: Mapping[str, set[str]] = field(default_factory=dict)
     had_leader: bool = False
+    application: Application | None = None
 
 
 @dataclass(frozen=True)
@@ -58,12 +60,11 @@ class GroupReader:
         template   the pod template by which the software is recognised, if not the present one: a bad one may name any image
         """
         listed = partial(self.writer.list_if_allowed, namespace=view.namespace)
-        if not queries:
-            return GroupView(
-                self.leaders or leaders_of(view.members, view.pods.values(), lock_holders(listed, view.now))
-            )
         lists = {resource: listed(resource) for resource in (("services",) if self.application else READ)}
         application = self.application or _application(view, lists, template)
+        if not queries:
+            labelled = self.leaders or leaders_of(view.members, view.pods.values(), lock_holders(listed, view.now))
+            return GroupView(labelled, application=application)
         status = GroupStatus(application, self.members.ask([application]) if self.members else {})
         names = {member.name for member in status.leaders if status.is_replicated}
         # No software runs in a simulation that would move labels and Endpoints to a new leader.
@@ -71,7 +72,7 @@ class GroupReader:
         by = "in the simulation" if is_simulated else "according to the members"
         leaders = Leaders(tuple(i for i, name in view.members.items() if name in names), by)
         routes = _routes(lists["services"], listed("endpoints")) if not is_simulated else ()
-        return GroupView(leaders, status, dict(routes))
+        return GroupView(leaders, status, dict(routes), application=application)
 
     def recognise(self, view: SetView) -> Application:
         """Return the application of the StatefulSet, without a query. Raises RequestError."""

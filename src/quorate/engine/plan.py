@@ -42,7 +42,11 @@ class Rehearsal:
     def data(self) -> Obj:
         """Return it for -o json; times in seconds."""
         began = self.events[0].at if self.events else 0
-        steps = [{"atSeconds": (e.at - began) / SECOND, "action": e.text} for e in self.events if e.state == "done"]
+        steps = [
+            {"atSeconds": (e.at - began) / SECOND, "action": e.text, "irreversible": e.irreversible}
+            for e in self.events
+            if e.state == "done"
+        ]
         return {
             "steps": steps,
             "seconds": self.duration / SECOND,

@@ -15,6 +15,8 @@ from quorate.report.formats import Formats
 if TYPE_CHECKING:
     from quorate.engine.plan import Rehearsal
     from quorate.engine.runner import Event
+    from quorate.engine.session import Outcome
+    from quorate.sources.cluster.client import ClusterClient
 
 STYLES: Mapping[str, Style] = {
     **dict.fromkeys(("done", "unneeded", "restorable", "starts"), "good"),
@@ -73,9 +75,7 @@ class ChangePrinter:
             self.noted.add(note)
 
     def ask(self) -> bool:
-        cluster = self.given.cluster
-        where = f"{cluster.source} (context {cluster.context})" if cluster.context else cluster.source
-        return output.confirm(f"Apply this plan to {where}?", err=self._err)
+        return confirm_plan(self.given.cluster, err=self._err)
 
     def step(self, event: "Event") -> None:
         if self.started is None:
@@ -83,6 +83,14 @@ class ChangePrinter:
         if event.state != "noted":
             mark = Span("done    ", "good") if event.state == "done" else Span("waiting ", "dim")
             self.show(Paragraph((f"  {human_duration(event.at - self.started):>6}  ", mark, event.text), hang=18))
+
+    def report(self, outcome: "Outcome", notes: Sequence[str] = (), unfinished: Mapping[str, Command] = {}) -> int:
+        """Print how a session has ended, and return the exit code. `unfinished`: the commands that resume and abort."""
+        if outcome.state == "planned":
+            return self.planned(notes)
+        if outcome.result is None:
+            return self.end(outcome.state, outcome.message)
+        return self.end(outcome.state, outcome.message, notes, {} if outcome.state == "done" else unfinished)
 
     def planned(self, notes: Sequence[str] = ()) -> int:
         """End a dry run."""
@@ -109,6 +117,16 @@ class ChangePrinter:
 def _steps(rehearsal: "Rehearsal") -> Iterator[Block]:
     began = rehearsal.events[0].at if rehearsal.events else 0
     for number, event in enumerate((e for e in rehearsal.events if e.state == "done"), 1):
-        yield Paragraph(
-            (f"  {number:2}. ", Span(f"{human_duration(event.at - began):>6}  ", "dim"), event.text), hang=14
-        )
+        at = Span(f"{human_duration(event.at - began):>6}  ", "dim")
+        yield Paragraph((f"  {number:2}. ", at, event.text, irreversible_mark(event.irreversible)), hang=14)
+
+
+def irreversible_mark(reason: str | None) -> Span:
+    """Return what follows a step of a plan; it is empty unless the step cannot be undone."""
+    return Span(f" (cannot be undone: {reason})" if reason else "", "warning")
+
+
+def confirm_plan(cluster: "ClusterClient", *, err: bool) -> bool:
+    """Ask whether to apply the plan that was shown. `err`: on stderr."""
+    where = f"{cluster.source} (context {cluster.context})" if cluster.context else cluster.source
+    return output.confirm(f"Apply this plan to {where}?", err=err)

@@ -1,5 +1,6 @@
 """Executes a state machine on a cluster: read, decide, write or wait, until it is done or stops."""
 
+import logging
 from collections import Counter
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, field, replace
@@ -8,7 +9,7 @@ from typing import Any, Literal
 
 from quorate.engine.group_view import GroupReader, GroupView
 from quorate.engine.record import reason_to_leave
-from quorate.engine.steps import Act, Ask, Check, Decision, Do, Done, Read, Stop, SwitchOver, Wait, WhichNodes
+from quorate.engine.steps import Act, Ask, Check, Decision, Do, Done, Read, StepId, Stop, SwitchOver, Wait, WhichNodes
 from quorate.engine.switchover import LiveGroup, switch_over
 from quorate.engine.view import SetView, read_view
 from quorate.engine.waits import WaitExplainer
@@ -18,10 +19,12 @@ from quorate.kube.objects import uid_of
 from quorate.kube.pod import is_ready
 from quorate.kube.times import human_duration
 from quorate.model.command import get
-from quorate.model.fix import Create, Delete
+from quorate.model.fix import Create, Delete, ObjectRef
 from quorate.model.status.answers import MAX_DETAIL
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
+
+log = logging.getLogger(__name__)
 
 Decide = Callable[[Any], Decision]
 """Takes what is seen now, usually a SetView."""
@@ -59,6 +62,8 @@ class Event:
     state: Literal["done", "noted", "waiting"]
     text: str
     view: Any
+    step: StepId | None = None
+    irreversible: str | None = None
 
 
 Show = Callable[[Event], None]
@@ -240,7 +245,8 @@ class _Run:
             return Stop(f"the switchover from {leader} to {step.target} has failed: {result.failure}\n{way_on}")
         self.sent[leader + step.where] += 1
         summary = f"switch over from {leader} to {result.leader}{step.where}"
-        self._done(Event(self.writer.now, "done", summary, self.view))
+        id = StepId("SwitchOver", ObjectRef("Pod", step.application.namespace, leader))
+        self._done(Event(self.writer.now, "done", summary, self.view, id))
         return None
 
     def _act(self, act: Act) -> Done | Stop | None:
@@ -254,7 +260,8 @@ class _Run:
             until = f"until the members accept the step to {act.summary}"
             return self._wait(Wait(until, RETRY_TIMEOUT, detail=refusal[-MAX_DETAIL:]))
         self.sent[act.summary] += 1
-        self._done(Event(self.writer.now, "done", act.summary, self.view))
+        id = StepId(f"{act.step.title()}Member", ObjectRef.of(act.pod))
+        self._done(Event(self.writer.now, "done", act.summary, self.view, id))
         return self._write(act.accepted) if act.accepted else None
 
     def _done(self, event: Event) -> None:
@@ -265,6 +272,7 @@ class _Run:
     def _write(self, do: Do) -> Done | Stop | None:
         if not self.is_missing and (difference := _unexpected(do, self.sent, self.planned)):
             return Stop(difference)
+        log.debug("decision: %s", do.summary)
         self.retries = do.is_retried
         try:
             send(do, self.writer)
@@ -287,6 +295,7 @@ class _Run:
             if isinstance(explained, Stop):
                 return explained
             wait = explained
+        log.debug("decision: wait %s", wait.text)
         text = wait.with_hint if wait.detail and waited >= HINT_AFTER else wait.text
         has_news = text != self.shown[0] and self.writer.now - self.shown[1] >= DETAIL_INTERVAL
         is_new = self.waiting is None or self.waiting[0] != wait.until
@@ -318,7 +327,9 @@ class _Run:
     def _report(self, event: Event) -> None:
         try:
             self.show(event)
-        except (OSError, SystemExit, KeyboardInterrupt):  # also when the terminal has gone
+        except KeyboardInterrupt as interrupt:
+            self.interrupt = interrupt
+        except (OSError, SystemExit):  # the terminal has gone
             self.interrupt = KeyboardInterrupt()
 
 
@@ -355,7 +366,7 @@ def _answered(
 
 
 def event_of(do: Do, now: Instant, view: Any) -> Event:
-    return Event(now, "noted" if _is_silent(do) else "done", do.summary, view)
+    return Event(now, "noted" if _is_silent(do) else "done", do.summary, view, do.id, do.irreversible)
 
 
 def _is_silent(do: Do) -> bool:

@@ -80,6 +80,14 @@ class Done:
 
 
 @dataclass(frozen=True, slots=True)
+class StepId:
+    """What a step does to which object. `verb` is also the reason of its Kubernetes Event, e.g. "EvictPod"."""
+
+    verb: str
+    ref: ObjectRef
+
+
+@dataclass(frozen=True, slots=True)
 class Do:
     """One write. `uid` and `version` are its preconditions: the server refuses it if the object is another one, or has changed.
 
@@ -89,6 +97,7 @@ class Do:
     on_error  takes the code and the message if the server refuses it; the change then decides what follows
     is_minor    it is a part of a step that the plan names, and is not shown
     is_retried  it is sent again for a while also if the server forbids it
+    irreversible   why no abort can undo it, for the plan; None if one can
     """
 
     summary: str
@@ -101,6 +110,11 @@ class Do:
     on_error: Callable[[int, str], None] | None = None
     is_minor: bool = False
     is_retried: bool = False
+    irreversible: str | None = None
+
+    @property
+    def id(self) -> StepId:
+        return StepId(type(self.action).__name__ + self.action.ref.kind, self.action.ref)
 
     @classmethod
     def patch(cls, summary: str, obj: Obj, body: Obj, **more: Any) -> "Do":

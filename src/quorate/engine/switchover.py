@@ -13,10 +13,10 @@ from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.objects import name_of
 from quorate.model.application import Application
+from quorate.model.gate import why_not_in_sync
 from quorate.model.status.answers import MAX_DETAIL
 from quorate.model.status.calls import Exec, pod_variable, requests_for, status_section
 from quorate.model.status.group import GroupStatus, MemberStatus
-from quorate.model.wording import amount_text
 from quorate.software.entry import Software
 from quorate.software.queries import Action, Switchover
 from quorate.sources.members import Members
@@ -88,17 +88,6 @@ def obstacle(status: GroupStatus, leader: str, target: str) -> str:
         return f"{target} may not become the leader"
     needed = (m for m in promotable if section.picks_target or m.name == target)
     return next((why_not_in_sync(m) for m in needed if not m.in_sync), "")
-
-
-def why_not_in_sync(member: MemberStatus) -> str:
-    """Return e.g. "db-2 is 4 MiB behind"."""
-    if member.state is None:
-        return f"{member.name} {member.answer.failure}"
-    if problem := next((p for p in member.group.problems if member.name in p.pods), None):
-        return problem.text
-    if member.is_behind:
-        return f"{member.name} is {amount_text(member.lag or 0, member.group.unit)} behind"
-    return f"{member.name} {'does not say whether it has' if member.state.joined is None else 'has not'} joined"
 
 
 def member_of(status: GroupStatus, pod: str) -> MemberStatus | None:

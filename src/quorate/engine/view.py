@@ -12,6 +12,7 @@ from quorate.kube.pod import condition, container_statuses, is_ready, is_termina
 from quorate.kube.selectors import selector
 from quorate.kube.stateful_sets import (
     CLAIMS,
+    LOCK_LABEL,
     PODS,
     RECORD_PREFIX,
     claim_name,
@@ -154,6 +155,8 @@ def read_view(writer: ClusterWriter, namespace: str, name: str) -> SetView:
     """Read the present state: five requests. Raises RequestError."""
     # The record first: a change that another process ends meanwhile leaves a StatefulSet that is complete.
     record = writer.read(record_ref(namespace, name))
+    if record is not None and LOCK_LABEL in labels_of(record):
+        record = None
     obj = writer.read(statefulset_ref(namespace, name))
     pods, others = {}, []
     for pod in writer.list(PODS, namespace):

@@ -49,6 +49,8 @@ def is_unobserved(obj: Obj) -> bool:
 
 STATEFULSETS, PODS = "statefulsets.apps", "pods"
 REVISIONS = "controllerrevisions.apps"
+LOCK_LABEL = "quorate.dev/lock"
+"""On a ConfigMap that has the name of a record, but only locks the workload while a command runs."""
 RECORD_PREFIX, RECORD_LABEL = "quorate-change-", "quorate.dev/change"
 """The ConfigMap that records a running change: the prefix before the StatefulSet's name, and the label with the kind."""
 HELD = "quorate.dev/volume-change"

@@ -8,11 +8,11 @@ from functools import cached_property
 from typing import TypeVar
 
 from quorate.kube import Obj
-from quorate.kube.budgets import BUDGETS, is_healthy, refusal
+from quorate.kube.budgets import BUDGETS
 from quorate.kube.objects import controller_of, labels_of, metadata_of, name_of, spec_of
 from quorate.kube.pod import config_references
 from quorate.kube.selectors import Selector, SelectorIndex, matches, of_labels, selector
-from quorate.model.application import Application, Decision, applications_of
+from quorate.model.application import Application, applications_of
 from quorate.model.custom_resources import unknown_stateful
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, ObjectRef
@@ -34,29 +34,6 @@ MAX_MEMBERS = 1000
 def application_of(evidence: Evidence, obj: Obj) -> Application | None:
     """Return the application of a StatefulSet, a Deployment or a pod; None if it has no members or is not stateful."""
     return namespace_in(evidence, namespace_of(obj)).application_of(obj)
-
-
-def can_lose(evidence: Evidence, pods: Sequence[Obj], *, evict: bool = False, budgets: bool = True) -> Decision:
-    """Decide whether these pods may be restarted or removed at the same time: `Application.can_lose` for pods of any kind."""
-    by_application: dict[Application | None, list[Obj]] = {}
-    for pod in pods:
-        application, owner = application_of(evidence, pod), controller_of(pod) or {}
-        if application is None and owner.get("kind") == "StatefulSet" and is_healthy(pod):
-            obj = evidence.get(RESOURCES["StatefulSet"], namespace_of(pod), owner["name"])
-            if obj is None or obj["spec"].get("replicas") != 0:
-                return Decision(False, f"the quorum of StatefulSet {owner['name']} is not known")
-        by_application.setdefault(application, []).append(pod)
-    decisions = [
-        application.can_lose([name_of(pod) for pod in own], budgets=False)
-        for application, own in by_application.items()
-        if application is not None
-    ]
-    for namespace in sorted({namespace_of(pod) for pod in pods}) if budgets else ():
-        near = [pod for pod in pods if namespace_of(pod) == namespace]
-        reason = refusal(near, evidence.list(BUDGETS, namespace), evict=evict)
-        decisions.append(Decision(not reason, reason))
-    refused = next((decision for decision in decisions if not decision), None)
-    return Decision(True, "; ".join(d.reason for d in decisions if d.reason)) if refused is None else refused
 
 
 def written_ref(evidence: Evidence, ref: ObjectRef) -> ObjectRef:

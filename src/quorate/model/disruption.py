@@ -1,18 +1,19 @@
-"""Which pods a fix restarts or removes, and the gate that every such fix passes: printed advice, `--fix` and the audit."""
+"""Which pods a fix restarts or removes. Whether they may go is decided in gate.py."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from quorate.kube import Obj
-from quorate.kube.objects import labels_of, name_of
+from quorate.kube.objects import field_at, labels_of, name_of, spec_of, without
 from quorate.kube.patch import PatchError
 from quorate.kube.pod import is_ready
 from quorate.kube.selectors import selector
-from quorate.model.application import Decision
-from quorate.model.discovery import application_of, can_lose
+from quorate.model.discovery import application_of
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Action, Delete, Evict, Manual, ObjectRef, Patch, Wait, changes_template, patched, value_at
+from quorate.model.leaders import has_leading_label
+from quorate.software.operator_entry import operator_of_pods
 
 ROLLED_OUT = ("Deployment", "StatefulSet", "DaemonSet")
 WITH_PODS = (*ROLLED_OUT, "Job", "ReplicaSet")
@@ -28,27 +29,28 @@ class Disruption:
     is_rolling: bool = False
     after_wait: bool = False
     """The fix has waited for the pods of its earlier actions to recover."""
+    template: Obj | None = None
+    """The pod template that a rolling update brings; None if it is not known."""
 
 
-def gate(evidence: Evidence, actions: Iterable[Action]) -> Decision:
-    """Decide by `Application.can_lose` whether the actions may be done now, in this order.
-
-    Pods that one action takes down stay down for the next ones, until one waits for them.
-    With a yes, the reason names an outage that no order avoids, or what could not be checked.
-    """
-    notes: list[str] = []
-    down: dict[ObjectRef, Obj] = {}
+def disruptions_in(evidence: Evidence, actions: Iterable[Action]) -> Iterator[Disruption]:
+    """Yield what each of these actions takes down in the cluster of the evidence."""
     actions = tuple(actions)
     for disruption in disruptions(actions, _concerned(evidence, actions)):
-        if disruption.after_wait:
-            down.clear()
-        groups = list(_restarted_now(evidence, disruption)) if disruption.is_rolling else [disruption.pods]
-        for decision in _decisions(evidence, disruption, [(*down.values(), *pods) for pods in groups]):
-            if not decision:
-                return decision
-            notes.append(decision.reason)
-        down |= {ObjectRef.of(pod): pod for pods in groups[:1] for pod in pods}
-    return Decision(True, next(filter(None, notes), ""))
+        revisions = _revisions_with(evidence, disruption.obj, disruption.template)
+        outdated = (pod for pod in disruption.pods if labels_of(pod).get("controller-revision-hash") not in revisions)
+        yield replace(disruption, pods=tuple(outdated))
+
+
+def _revisions_with(evidence: Evidence, workload: Obj, template: Obj | None) -> set[str]:
+    """Return the names of the revisions that have this pod template. A rolling update to it leaves their pods alone."""
+    if template is None or workload["kind"] != "StatefulSet":
+        return set()
+    return {
+        name_of(revision)
+        for revision in evidence.owned("controllerrevisions.apps", workload)
+        if without(field_at(revision, "data", "spec", "template"), "$patch") == template
+    }
 
 
 def _concerned(evidence: Evidence, actions: Sequence[Action]) -> Iterator[Obj]:
@@ -62,33 +64,7 @@ def _concerned(evidence: Evidence, actions: Sequence[Action]) -> Iterator[Obj]:
                 yield from evidence.list("pods", ref.namespace)
 
 
-def _decisions(evidence: Evidence, disruption: Disruption, groups: Iterable[Sequence[Obj]]) -> Iterator[Decision]:
-    """Yield the decisions about an action, in which each of these groups of pods is down at some time."""
-    action, obj = disruption.action, disruption.obj
-    ref = ObjectRef.of(obj)
-    if ref.kind == "StatefulSet":
-        is_scaled = isinstance(action, Patch) and not disruption.is_rolling and not action.recreate
-        policy = value_at(obj, ("spec", "persistentVolumeClaimRetentionPolicy", "whenScaled"))
-        if is_scaled and policy == "Delete" and obj["spec"].get("volumeClaimTemplates"):
-            yield Decision(
-                False,
-                f"{ref.argument} deletes the PVCs of pods removed by a scale-down "
-                "(persistentVolumeClaimRetentionPolicy.whenScaled is Delete): their data would be lost",
-            )
-        if _replicas(obj) > 1 and not evidence.was_read("pods", ref.namespace):
-            # Under Parallel a rolling update does not wait for members that are down.
-            ready = value_at(obj, ("status", "readyReplicas")) or 0
-            waits = obj["spec"].get("podManagementPolicy") != "Parallel" or ready >= _replicas(obj)
-            reason = f"the pods of {ref.argument} were not read: its quorum is not known"
-            yield Decision(disruption.is_rolling and waits, reason)
-            return
-    # Controllers ignore PDBs.
-    rules = {"evict": isinstance(action, Evict), "budgets": ref.kind == "Pod"}
-    for pods in groups:
-        yield can_lose(evidence, list({ObjectRef.of(pod): pod for pod in pods}.values()), **rules)
-
-
-def _restarted_now(evidence: Evidence, update: Disruption) -> Iterator[tuple[Obj, ...]]:
+def restarted_now(evidence: Evidence, update: Disruption) -> Iterator[tuple[Obj, ...]]:
     """Yield each pod that a rolling update restarts without waiting for the members that are down.
 
     The controller of a StatefulSet waits for all of its pods under OrderedReady, and under Parallel only for the higher
@@ -141,19 +117,32 @@ def _disruption(action: Action, old: Obj, new: Obj, pods: Sequence[Obj]) -> Disr
             return Disruption(action, old, tuple(pods))
         case Patch() | Manual() if old["kind"] == "Pod" and changes_template(action):
             return Disruption(action, old, tuple(pods))
+    if old["kind"] == "Node" and spec_of(new).get("unschedulable") and not spec_of(old).get("unschedulable"):
+        primaries = tuple(filter(_is_demoted_by_cordon, pods))
+        return Disruption(action, old, primaries) if primaries else None
     if old["kind"] not in ROLLED_OUT:
         return None
     start = value_at(new, ("spec", "ordinals", "start")) or 0
-    if _replicas(new) < _replicas(old):
-        beyond = [p for p in pods if _ordinal(p) >= start + _replicas(new)]
-        return Disruption(action, old, tuple(beyond if old["kind"] == "StatefulSet" else pods[_replicas(new) :]))
+    if replicas_of(new) < replicas_of(old):
+        beyond = [p for p in pods if _ordinal(p) >= start + replicas_of(new)]
+        return Disruption(action, old, tuple(beyond if old["kind"] == "StatefulSet" else pods[replicas_of(new) :]))
     if restarts_pods(action, new) or _partition(new) < _partition(old):
         reached = [p for p in pods if old["kind"] != "StatefulSet" or _ordinal(p) >= start + _partition(new)]
         if not changes_template(action):
             reached = [p for p in reached if _ordinal(p) < start + _partition(old)]
         is_rolling = value_at(new, ("spec", "strategy", "type")) != "Recreate"
-        return Disruption(action, old, tuple(sorted(reached, key=_ordinal, reverse=True)), is_rolling)
+        template = value_at(new, ("spec", "template"))
+        if changes_template(action) and template == value_at(old, ("spec", "template")):
+            template = None  # The user fills the change in.
+        in_order = tuple(sorted(reached, key=_ordinal, reverse=True))
+        return Disruption(action, old, in_order, is_rolling=is_rolling, template=template)
     return None
+
+
+def _is_demoted_by_cordon(pod: Obj) -> bool:
+    """Some operators answer the cordon of a primary's node with a switchover, whether or not a replica is in sync."""
+    operator = operator_of_pods(labels_of(pod))
+    return bool(operator and operator.behaviour.switchover) and has_leading_label(pod)
 
 
 def _pods_of(obj: Obj, pods: Sequence[Obj]) -> list[Obj]:
@@ -180,7 +169,7 @@ def _ordinal_of(name: str) -> int:
     return int(suffix) if suffix.isdecimal() else -1
 
 
-def _replicas(workload: Obj) -> int:
+def replicas_of(workload: Obj) -> int:
     replicas = value_at(workload, ("spec", "replicas"))
     return replicas if isinstance(replicas, int) else 1
 

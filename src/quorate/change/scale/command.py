@@ -39,7 +39,8 @@ def run_scale(change: LiveChange, verb: str, replicas: int, options: ResizeOptio
         return show_status(change)
     if not verb and view.record is not None:
         return change.refuse_second()
-    first = change.ask_first(options) if view.obj is not None else FirstAnswers()
+    # --no-exec is no way out here, so the refusal for missing answers is the one below.
+    first = change.ask_first(options, pods=()) if view.obj is not None else FirstAnswers()
     if verb:
         fields: dict[str, Any] = {"ignored": list(options.ignore_problem)} if options.ignore_problem else {}
         resume = partial(steps.go_on, **fields) if fields else None

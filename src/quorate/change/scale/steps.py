@@ -16,7 +16,7 @@ from quorate.engine import record
 from quorate.engine.gate import Gate
 from quorate.engine.group_view import GroupView
 from quorate.engine.steps import Act, Ask, Decision, Do, Done, Machine, Read, Stop, SwitchOver, Wait
-from quorate.engine.switchover import member_of, variables_of, why_not_in_sync
+from quorate.engine.switchover import member_of, variables_of
 from quorate.engine.view import SetView
 from quorate.kube import Obj
 from quorate.kube.claims import annotation, volume_name
@@ -25,6 +25,7 @@ from quorate.kube.objects import is_terminating, name_of
 from quorate.kube.stateful_sets import ordinals, pod_name, template_names
 from quorate.model.claim_usage import KEPT
 from quorate.model.command import describe, quorate
+from quorate.model.gate import why_not_in_sync
 from quorate.model.replication import majority
 from quorate.model.status.calls import status_section
 from quorate.model.status.group import GroupStatus, MemberStatus

@@ -48,7 +48,6 @@ from quorate.kube.pod import condition, is_ready, is_terminating, totals
 from quorate.kube.times import time_text
 from quorate.model.application import Application, who_must_serve
 from quorate.model.command import Command, Syntax, get, grep
-from quorate.model.disruption import gate
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import (
     Action,
@@ -64,6 +63,7 @@ from quorate.model.fix import (
     edit,
     edit_pod_spec,
 )
+from quorate.model.gate import gate
 from quorate.model.manifests import Manifest
 from quorate.model.replication import Member, majority
 from quorate.model.wording import join_words

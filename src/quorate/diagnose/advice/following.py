@@ -16,7 +16,6 @@ from quorate.kube.objects import containers_in, controller_of, status_of
 from quorate.kube.pod import container_statuses, grace_period
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, has_placeholder, placeholder
-from quorate.model.disruption import gate
 from quorate.model.evidence import Evidence
 from quorate.model.fix import (
     ALL_CONTAINERS,
@@ -33,6 +32,7 @@ from quorate.model.fix import (
     is_restart,
     restart,
 )
+from quorate.model.gate import gate
 from quorate.model.pod_state import PodState
 from quorate.model.unknown_fields import UNNAMED, is_unnamed, without_unknown_names
 from quorate.software.configuration import referenced_configs

@@ -49,7 +49,6 @@ from quorate.kube.suggestions import nearest
 from quorate.kube.taints import NODE_STATE_TAINTS
 from quorate.model.command import describe, get, placeholder
 from quorate.model.components import component_down
-from quorate.model.disruption import gate
 from quorate.model.fix import (
     Fix,
     ObjectRef,
@@ -63,6 +62,7 @@ from quorate.model.fix import (
     set_labels,
     set_resources,
 )
+from quorate.model.gate import gate
 from quorate.model.pod_state import PodState
 from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import verb

@@ -24,9 +24,10 @@ from quorate.kube.objects import (
 )
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.times import human_duration
-from quorate.model.disruption import WITH_PODS, gate
+from quorate.model.disruption import WITH_PODS
 from quorate.model.evidence import Evidence, collect
 from quorate.model.fix import Action, Create, Delete, Evict, ObjectRef, Patch, Wait
+from quorate.model.gate import gate
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
 

@@ -19,6 +19,7 @@ properties:
           properties:
             atSeconds: {type: number, description: Time since the start.}
             action: {type: string, description: What is written.}
+            irreversible: {type: string, nullable: true, description: Why no abort can undo it.}
       seconds: {type: number, description: The simulated duration.}
       maxUnavailable: {type: integer, description: The most pods that were not ready at once.}
       restarted: {ref: strings, description: The pods that restarted.}

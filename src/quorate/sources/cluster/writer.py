@@ -1,7 +1,7 @@
 """The one way to change a cluster, live or simulated: the actions of a fix or a change as requests, with their preconditions."""
 
 import time
-from collections.abc import Container, Sequence
+from collections.abc import Callable, Container, Sequence
 from typing import Any, Protocol
 from urllib.parse import quote
 
@@ -68,6 +68,8 @@ class ClusterWriter:
         self.transport = transport
         self.manager = manager
         self.page_size = page_size
+        self.before_request: Callable[[], None] | None = None
+        """Set while a change holds locks, which it renews."""
 
     @property
     def now(self) -> Instant:
@@ -84,7 +86,7 @@ class ClusterWriter:
 
     def read(self, ref: ObjectRef) -> Obj | None:
         """Return the object; None if it does not exist."""
-        code, body = self.transport.request("GET", _path(ref), {}, "", b"")
+        code, body = self._request("GET", _path(ref), {}, "", b"")
         return None if code == 404 else without_null_times(_decode(code, body, ref.resource))
 
     def list_if_allowed(self, resource: str, namespace: str, passed: Container[int] = (403, 404)) -> list[Obj]:
@@ -109,9 +111,7 @@ class ClusterWriter:
         kind = _kind(resource)
 
         def page(position: Query) -> Obj:
-            return _decode(
-                *self.transport.request("GET", path_of(kind, namespace), query | position, "", b""), resource
-            )
+            return _decode(*self._request("GET", path_of(kind, namespace), query | position, "", b""), resource)
 
         items = list_in_pages(page, self.page_size).items
         # Items of a list have neither kind nor apiVersion.
@@ -136,10 +136,13 @@ class ClusterWriter:
                 options = _options(uid, "", dry_run) | _grace_period(do)
                 return self._write("POST", f"{path}/eviction", {}, JSON, {**body, "deleteOptions": options})
 
+    def _request(self, method: str, path: str, query: Query, content_type: str, body: bytes) -> Response:
+        if self.before_request is not None:
+            self.before_request()
+        return self.transport.request(method, path, query, content_type, body)
+
     def _write(self, method: str, path: str, query: Query, content_type: str, body: Any) -> Obj:
-        answer: Obj = without_null_times(
-            _decode(*self.transport.request(method, path, query, content_type, orjson.dumps(body)))
-        )
+        answer: Obj = without_null_times(_decode(*self._request(method, path, query, content_type, orjson.dumps(body))))
         return answer
 
 
