@@ -2,12 +2,15 @@
 
 It writes every 50 ms on one connection. After an error, or a second without an answer, it connects again.
 It prints "ready" after its first writes, and goes on until its stdin ends. Then it reads back what the database has,
-and prints its result as JSON. It uses only the standard library, so that Python's public image can run it.
+and prints its result as JSON. For each line on stdin it prints the result so far, and goes on writing.
+The variables SERVICE and PASSWORD are for other workloads than those of workloads/.
+It uses only the standard library, so that Python's public image can run it.
 """
 
 import base64
 import http.client
 import json
+import os
 import socket
 import struct
 import sys
@@ -17,11 +20,13 @@ from contextlib import closing, suppress
 
 PERIOD, TIMEOUT = 0.05, 1
 FAILURES = (OSError, http.client.HTTPException, ValueError)
+SERVICE = os.environ.get("SERVICE")
+PASSWORD = os.environ.get("PASSWORD")
 
 
 class Etcd:
     def __init__(self, timeout: float) -> None:
-        self.connection = http.client.HTTPConnection("etcd-client", 2379, timeout=timeout)
+        self.connection = http.client.HTTPConnection(SERVICE or "etcd-client", 2379, timeout=timeout)
         self.close = self.connection.close
 
     def call(self, verb: str, **fields: str) -> dict:
@@ -62,10 +67,15 @@ class Redis(Connection):
     """Asks a Sentinel for the primary whenever it connects, as most libraries do."""
 
     def __init__(self, timeout: float) -> None:
-        super().__init__("redis", 26379, timeout)
+        self.connect(SERVICE or "redis", 26379, timeout)
         with closing(self):
             host, port = self.call("SENTINEL get-master-addr-by-name mymaster")
-        super().__init__(host.decode(), int(port), timeout)
+        self.connect(host.decode(), int(port), timeout)
+
+    def connect(self, host: str, port: int, timeout: float) -> None:
+        super().__init__(host, port, timeout)
+        if PASSWORD:
+            self.call(f"AUTH {PASSWORD}")
 
     def call(self, command: str) -> list[bytes]:
         self.socket.sendall(f"{command}\r\n".encode())
@@ -91,7 +101,7 @@ class Postgres(Connection):
     """The simple query protocol, with a server that trusts its clients."""
 
     def __init__(self, timeout: float) -> None:
-        super().__init__("pg", 5432, timeout)
+        super().__init__(SERVICE or "pg", 5432, timeout)
         self.call(b"", struct.pack("!HH", 3, 0) + b"user\0postgres\0\0")
         self.execute("create table if not exists writes (run text, number int)")
 
@@ -118,12 +128,55 @@ class Postgres(Connection):
         return self.execute(f"select number from writes where run = '{run}'")
 
 
-CLIENTS = {"etcd": Etcd, "redis": Redis, "patroni": Postgres}
+class Nats(Connection):
+    """Publishes to a JetStream stream with three replicas on disk."""
+
+    has_stream = False
+
+    def __init__(self, timeout: float) -> None:
+        super().__init__(SERVICE or "nats", 4222, timeout)
+        self.inbox = f"_INBOX.{time.time_ns()}"
+        self.socket.sendall(f'CONNECT {{"verbose": false}}\r\nSUB {self.inbox} 1\r\n'.encode())
+
+    def send(self, subject: str, body: object) -> None:
+        text = json.dumps(body)
+        self.socket.sendall(f"PUB {subject} {self.inbox} {len(text)}\r\n{text}\r\n".encode())
+
+    def message(self) -> bytes:
+        while line := self.answers.readline():
+            if line.startswith(b"MSG"):
+                return self.take(int(line.split()[-1]) + 2)[:-2]
+            if line.startswith(b"PING"):
+                self.socket.sendall(b"PONG\r\n")
+        raise ConnectionError("closed by the server")
+
+    def call(self, subject: str, body: object) -> dict:
+        self.send(subject, body)
+        answer = json.loads(self.message())
+        if "error" in answer:
+            raise OSError(answer["error"])
+        return answer
+
+    def write(self, run: str, number: int) -> None:
+        if not Nats.has_stream:
+            self.call(f"$JS.API.STREAM.CREATE.{run}", {"name": run, "num_replicas": 3})
+            Nats.has_stream = True
+        self.call(run, number)
+
+    def read(self, run: str) -> list[bytes]:
+        count = self.call(f"$JS.API.STREAM.INFO.{run}", {})["state"]["messages"]
+        consumer = self.call(f"$JS.API.CONSUMER.CREATE.{run}", {"stream_name": run, "config": {"ack_policy": "none"}})
+        self.send(f"$JS.API.CONSUMER.MSG.NEXT.{run}.{consumer['name']}", {"batch": count})
+        return [self.message() for _ in range(count)]
 
 
-def keep_writing(connect: type, run: str, stop: threading.Event) -> list[tuple[float, str]]:
-    """Return for each attempt when it ended, and its error; "" if it was acknowledged. Its number is its index."""
-    attempts, acknowledged, client = [], 0, None
+CLIENTS = {"etcd": Etcd, "redis": Redis, "patroni": Postgres, "nats": Nats}
+
+
+def keep_writing(connect: type, run: str, stop: threading.Event, attempts: list[tuple[float, str]]) -> None:
+    """Append for each attempt when it ended, and its error; "" if it was acknowledged. Its number is its index."""
+    acknowledged = 0
+    client = None
     while not stop.is_set():
         begun, error = time.monotonic(), ""
         try:
@@ -139,22 +192,32 @@ def keep_writing(connect: type, run: str, stop: threading.Event) -> list[tuple[f
         if acknowledged < 10 and attempts[-1][0] - attempts[0][0] > 120:
             sys.exit(f"no writes within two minutes: {error}")
         stop.wait(begun + PERIOD - time.monotonic())
-    return attempts
 
 
-def read_back(connect: type, run: str) -> list[int]:
+def read_back(connect: type, run: str) -> list[int] | None:
     for _ in range(60):
         with suppress(*FAILURES), closing(connect(10)) as client:
             return [int(number) for number in client.read(run)]
         time.sleep(1)
-    sys.exit("the writes cannot be read back")
+    return None
 
 
 def main(software: str) -> None:
     run, stop = f"run{time.time_ns()}", threading.Event()
-    threading.Thread(target=lambda: (sys.stdin.buffer.raw.read(), stop.set()), daemon=True).start()
-    attempts = keep_writing(CLIENTS[software], run, stop)
-    print(json.dumps({"attempts": attempts, "stored": read_back(CLIENTS[software], run)}), flush=True)
+    attempts = []
+
+    def report() -> None:
+        so_far = attempts.copy()
+        print(json.dumps({"attempts": so_far, "stored": read_back(CLIENTS[software], run)}), flush=True)
+
+    def follow_stdin() -> None:
+        for _ in sys.stdin.buffer.raw:
+            report()
+        stop.set()
+
+    threading.Thread(target=follow_stdin, daemon=True).start()
+    keep_writing(CLIENTS[software], run, stop, attempts)
+    report()
 
 
 if __name__ == "__main__":

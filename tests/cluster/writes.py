@@ -60,16 +60,34 @@ def writing(cluster: Cluster, namespace: str, software: str) -> Iterator[Writes]
     """
     cluster.apply(namespace, WORKLOADS / "writer.yaml")
     cluster.kubectl("-n", namespace, "wait", "--for=condition=Ready", "pod/writer", "--timeout=5m")
+    with client(cluster, namespace, "pod/writer", software) as writer:
+        yield (writes := Writes())
+        result = _parse(writer.communicate()[0])
+        writes.attempts = result.attempts
+        writes.stored = result.stored
+
+
+@contextmanager
+def client(cluster: Cluster, namespace: str, pod: str, software: str) -> Iterator[subprocess.Popen[str]]:
+    """Run writer.py in a pod, given as KIND/NAME. Yields after its first writes."""
     program = Path(__file__).with_name("writer.py").read_text()
-    command = ["kubectl", "--context", cluster.context, "-n", namespace, "exec", "-i", "writer", "--"]
+    command = ["kubectl", "--context", cluster.context, "-n", namespace, "exec", "-i", pod, "--"]
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
     with subprocess.Popen([*command, "python3", "-c", program, software], text=True, **pipes) as writer:
         try:
             assert writer.stdout.readline() == "ready\n", "the client could not write"
-            yield (writes := Writes())
-            output, _ = writer.communicate()
-            assert writer.returncode == 0, "the client could not read its writes back"
-            result = json.loads(output)
-            writes.attempts, writes.stored = result["attempts"], set(result["stored"])
+            yield writer
         finally:
             writer.kill()
+
+
+def writes_so_far(writer: subprocess.Popen[str]) -> Writes:
+    """Have a `client` read all its writes back. It goes on writing."""
+    print(file=writer.stdin, flush=True)
+    return _parse(writer.stdout.readline())
+
+
+def _parse(report: str) -> Writes:
+    result = json.loads(report)
+    assert result["stored"] is not None, "the client could not read its writes back"
+    return Writes(result["attempts"], set(result["stored"]))
