@@ -104,7 +104,7 @@ def test_a_dry_run_asks_the_server_and_changes_nothing(ill: Cluster, run: Run, r
 def test_yes_applies_the_fix(ill: Cluster, run: Run) -> None:
     code, out, err = run("--fix", "--yes", "-o", "json")
     (report,) = (envelope := json.loads(out))["fixes"]
-    assert (code, envelope["exitCode"], report["state"], report["after"]) == (0, 0, "fixed", "healthy"), report
+    assert (code, envelope["exitCode"], report["state"], report["after"]) == (0, 0, "fixed", "ready"), report
     assert envelope["kind"] == "FixReport"
     assert report["object"] == {"kind": "StatefulSet", "namespace": "default", "name": "web"}
     assert report["plan"]["remedy"] == "fix-then-delete" and report["plan"]["risks"]

@@ -83,13 +83,13 @@ def test_changes_are_printed() -> None:
     ill = look(cluster, f"sts/{db}")
     assert list(changes(well, well)) == list(changes(ill, ill)) == []
     lines = list(changes(well, ill))
-    assert lines[0] == "statefulset/db: problem, was healthy"
+    assert lines[0] == "statefulset/db: problem, was ready, members not asked"
     assert "statefulset/db: 2 of 3 ready; majority of 2 holds" in lines
     assert any(
         s.startswith("statefulset/db: found: The application exits with an error: db-2 crashes") for s in lines
     ), lines
     assert main_cause_changed(well, ill) and not main_cause_changed(ill, ill) and not main_cause_changed(ill, well)
-    assert list(changes(ill, well)) == [f"statefulset/db: healthy, was problem: {well[0].headline}"]
+    assert list(changes(ill, well)) == [f"statefulset/db: ready, members not asked, was problem: {well[0].headline}"]
     assert list(changes(ill, [])) == ["statefulset/db: deleted"]
     assert list(changes([], well)) == [] and next(iter(changes([], ill))).startswith("statefulset/db: problem: ")
 
@@ -140,7 +140,7 @@ def test_watch_ends_when_everything_is_healthy(cluster: Cluster) -> None:
         rest = lines.read()
         assert watch.wait(300) == 0, rest
     last = rest.strip().splitlines()[-1]
-    assert "statefulset/web: healthy, was " in last and "Z (+" in last
+    assert "statefulset/web: ready, was " in last and "Z (+" in last
 
 
 def test_watch_waits_for_trouble(cluster: Cluster) -> None:
@@ -153,11 +153,11 @@ def test_watch_waits_for_trouble(cluster: Cluster) -> None:
 
     replace("")
     with watching(cluster) as (watch, lines):
-        assert "statefulset/web in default: healthy" in until(lines, "watching for problems")
+        assert "statefulset/web in default: ready" in until(lines, "watching for problems")
         replace(BAD)
         until(lines, "crash-application")
         replace("")
-        assert "statefulset/web: healthy, was " in lines.read() and watch.wait(300) == 0
+        assert "statefulset/web: ready, was " in lines.read() and watch.wait(300) == 0
 
 
 def test_ctrl_c_ends_it_silently(cluster: Cluster) -> None:

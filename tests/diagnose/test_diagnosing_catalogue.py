@@ -29,7 +29,7 @@ from quorate.model.kubectl import shell_lines
 from quorate.sources.dump.reader import Dump
 
 CASES, PASTED = Path(__file__).parent / "cases", Path(__file__).parent / "pasted"
-PASSING = ("rollout-in-progress", "grace-period-running", "change-unfinished")
+PASSING = ("rollout-in-progress", "grace-period-running")
 """Causes that mean progress, not a problem."""
 
 

@@ -36,7 +36,7 @@ def _table(folder: Path, *rows: str) -> list[Diagnosis]:
 )
 def test_an_evicted_pod_is_over_once_it_is_replaced(other: str, is_blamed: bool, tmp_path: Path) -> None:
     found = _table(tmp_path, "web-6d4b75cb6d-x7k2p 0/1 Evicted", other)
-    assert any(d.verdict != "healthy" for d in found) == is_blamed
+    assert any(not d.is_ok for d in found) == is_blamed
     assert any(f.cause == "evicted" for d in found for f in d.findings)
 
 

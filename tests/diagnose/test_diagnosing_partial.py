@@ -165,7 +165,7 @@ def test_finds_the_cause_or_a_less_specific_one(view: str) -> None:
         first = found.findings[0].cause if found.findings else ""
         if first in (case.cause, *case.also_correct):
             right += 1
-        elif found.verdict == "healthy":
+        elif found.is_ok:
             if case.cause not in INVISIBLE and (view, case.id) != BETWEEN_CRASHES:
                 wrong.append(f"{case.id}: healthy: {found.headline}")
         elif found.verdict != "unknown" and first not in LESS_SPECIFIC.get(case.cause, ()):

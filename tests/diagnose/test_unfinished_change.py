@@ -1,6 +1,5 @@
 """What a diagnosis says about a set that quorate is changing. The scenario `change-unfinished` covers a paused rollout."""
 
-import pytest
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 from tests.diagnose.test_diagnosing_readers import diagnose_live
 
@@ -10,7 +9,7 @@ from quorate.diagnose.request import DiagnosisRequest
 from quorate.kube.clock import MINUTE
 from quorate.kube.stateful_sets import RECORD_LABEL
 from quorate.model.kubectl import shell_lines
-from quorate.model.target import Target, TargetError
+from quorate.model.target import Target
 
 
 def begun(kind: str, **annotations: str) -> Diagnosis:
@@ -35,11 +34,11 @@ def begun(kind: str, **annotations: str) -> Diagnosis:
     return diagnose(evidence, obj)
 
 
-def test_a_resize_of_a_healthy_set_is_told() -> None:
+def test_a_resize_of_a_healthy_set_is_a_problem() -> None:
     found = begun("resize")
-    assert found.exit_code == 0
+    assert found.exit_code == 1
     [finding] = found.findings
-    assert "a resize of statefulset/db is under way or was interrupted" in finding.sentence
+    assert "a resize of statefulset/db is in progress or was interrupted" in finding.sentence
     assert shell_lines(finding.advice.steps) == ("quorate resize resume statefulset/db -n prod",)
 
 
@@ -57,7 +56,8 @@ def test_a_set_that_an_interrupted_resize_has_deleted() -> None:
     cluster.create("configmaps", "v1", "ConfigMap", f"quorate-change-{name}", {}, metadata=meta, data={})
     cluster.client.delete("statefulsets.apps", NAMESPACE, name, propagation="Orphan")
     cluster.run(MINUTE)
-    with pytest.raises(TargetError, match=f"quorate resize resume statefulset/{name} -n {NAMESPACE}$"):
-        diagnose_live(cluster, DiagnosisRequest(((Target("StatefulSet", name, NAMESPACE), None),), NAMESPACE))
-    found = diagnose_live(cluster, DiagnosisRequest((), NAMESPACE))
-    assert {f.cause for d in found.diagnoses for f in d.findings} == {"change-unfinished"}
+    named = DiagnosisRequest(((Target("StatefulSet", name, NAMESPACE), None),), NAMESPACE)
+    for request in (named, DiagnosisRequest((), NAMESPACE)):
+        found = diagnose_live(cluster, request)
+        assert found.exit_code == 1 and "no lost pod is replaced" in found.diagnoses[0].headline
+        assert {f.cause for d in found.diagnoses for f in d.findings} == {"change-unfinished"}

@@ -1,7 +1,7 @@
 """The catalogue's parsers and the verdict on a group, held to what real programs have replied."""
 
 import pytest
-from tests.recorded_members import RECORDINGS, load, replay, summary
+from tests.recorded_members import RECORDINGS, Replaying, load, replay, summary
 
 from quorate.model.status.answers import Answer, Reply
 from quorate.model.status.calls import requests_for, status_section
@@ -72,3 +72,17 @@ def test_only_the_primary_counts_its_replicas_for_min_replicas_to_write(needed, 
     evidence, application = replay(recording)
     group = GroupStatus(application, evidence.answers)
     assert (group.problems, group.can_lose) == ((), can_lose)
+
+
+@pytest.mark.parametrize(
+    ("timeouts", "retries", "problems"),
+    [(1, True, []), (2, True, ["member-unresponsive"]), (1, False, ["member-unresponsive"])],
+)
+def test_a_second_query_tells_a_hung_member_from_a_busy_node(timeouts, retries, problems):
+    recording = load("redis-single/healthy")
+    _, application = replay(recording)
+    for replies in recording["replies"].values():
+        replies["server"][:0] = [{"outcome": "timeout"}] * timeouts
+    answers = Replaying(None, replies=recording["replies"], retries_timeouts=retries).ask([application])
+    assert [problem.id for problem in GroupStatus(application, answers).problems] == problems
+    assert [own[-1].retried for own in answers.values()] == [timeouts == 2]

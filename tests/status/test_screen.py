@@ -9,8 +9,8 @@ from tests.status.reports import evidence_of, report_of, running
 
 from quorate.model.status.calls import Connect, Exec
 from quorate.model.status.group import TITLES
+from quorate.model.status.health import OWN_TITLES, TROUBLE
 from quorate.status.screen import status_formats
-from quorate.status.workloads import OWN_TITLES, TROUBLE
 
 
 @pytest.mark.parametrize("file", sorted(RECORDINGS.glob("etcd/*.yaml")), ids=lambda file: file.stem)

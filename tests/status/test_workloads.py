@@ -20,8 +20,8 @@ CACHE = {"image": "memcached:1", "data": False}
         ({**CACHE, "ready": 1}, "degraded", 1),
         ({**CACHE, "ready": 0}, "down", 1),
         ({"image": "example.org/store", "data": False}, "ready", 0),
-        ({"image": "example.org/store"}, "unknown", 2),
-        ({"image": "etcd:3"}, "unknown", 2),
+        ({"image": "example.org/store"}, "ready, members not asked", 2),
+        ({"image": "etcd:3"}, "ready, members not asked", 2),
         ({"image": "etcd:3", "ready": 2}, "degraded", 1),
         ({"image": "etcd:3", "ready": 1}, "down", 1),
         ({"image": "etcd:3", "replicas": 0}, "stopped", 0),
@@ -30,7 +30,7 @@ CACHE = {"image": "memcached:1", "data": False}
 def test_without_answers_readiness_can_show_a_problem_but_not_health(options, verdict, exit_code):
     report = report_of(evidence_of(running("db", **options)))
     assert (report.workloads[0].verdict, report.exit_code) == (verdict, exit_code)
-    assert report.unknowns or verdict != "unknown"
+    assert report.unknowns or exit_code != 2
     assert status_formats(report).render("text").startswith(f"In the dump: statefulset/db in prod: {verdict}\n")
 
 

@@ -9,6 +9,7 @@ from tests.watch.monitored import Monitored
 
 from quorate.diagnose.request import DiagnosisRequest, diagnose_evidence
 from quorate.kube.clock import HOUR, MINUTE, SECOND
+from quorate.model.status.health import NOT_ASKED
 from quorate.model.target import Target
 from quorate.monitoring.alerting import rules
 from quorate.monitoring.promql import duration
@@ -69,7 +70,7 @@ def test_a_healthy_set_is_shown_and_then_costs_nothing() -> None:
     )
     m.run(MINUTE)
     db = m["db"]
-    assert (db.state, db.ready, db.needed, db.budget.allowed, db.error_budget.left) == ("healthy", 3, 2, 1, 1)
+    assert (db.state, db.ready, db.needed, db.budget.allowed, db.error_budget.left) == (NOT_ASKED, 3, 2, 1, 1)
     assert [(x.ordinal, x.state, x.volumes[0].phase, x.volumes[0].size) for x in db.members] == [
         (i, "ready", "Bound", "1Gi") for i in range(3)
     ]
@@ -108,7 +109,7 @@ def test_a_lost_quorum_pages_in_time_and_ends() -> None:
     )
     set_ready(m, True, "db-0", "db-1")
     m.run(31 * MINUTE)
-    assert m["db"].state == "healthy" and [(a.name, a.severity) for a in m["db"].alerts] == [(BURN, "warning")]
+    assert m["db"].state == NOT_ASKED and [(a.name, a.severity) for a in m["db"].alerts] == [(BURN, "warning")]
     m.run(7 * HOUR, HOUR)
     assert m["db"].alerts == ()
     m.run(31 * DAY, 16 * DAY)
@@ -121,7 +122,7 @@ def test_a_slow_start_a_growth_and_a_sleep_are_no_outages() -> None:
     cluster.statefulset(annotations={"ready_after": "4m"}, wait=False)
     m.run(5 * MINUTE)
     assert m["db"].state == "changing"
-    for replicas, state in ((3, "healthy"), (7, "healthy"), (0, "stopped"), (3, "healthy")):
+    for replicas, state in ((3, NOT_ASKED), (7, NOT_ASKED), (0, "stopped"), (3, NOT_ASKED)):
         scale(m, replicas)
         m.run(18 * MINUTE)
         assert m["db"].state == state
@@ -172,7 +173,7 @@ def test_a_drain_notifies_nobody_but_spends_the_budget(replicas: int) -> None:
     m.run(4 * MINUTE)
     assert silenced(m, silences) == (AFTERWARDS if replicas == 1 else "")
     m.run(8 * HOUR, 10 * MINUTE)
-    assert m.fired == [] and m["db"].state == "healthy" and not silenced(m, silences)
+    assert m.fired == [] and m["db"].state == NOT_ASKED and not silenced(m, silences)
     assert (m["db"].error_budget.outage > 3 * MINUTE) == (replicas == 1)
 
 
@@ -187,7 +188,7 @@ def test_a_silence_outlasts_a_drain_until_prometheus_has_seen_its_end() -> None:
     for _ in range(18):
         m.run(10 * SECOND)
         seen.append((m["db"].state, bool(silenced(m, silences))))
-    assert 5 <= seen.count(("healthy", True)) <= 6 and seen[-1] == ("healthy", False)
+    assert 5 <= seen.count((NOT_ASKED, True)) <= 6 and seen[-1] == (NOT_ASKED, False)
 
 
 def test_a_drain_that_never_ends_stops_being_planned() -> None:
@@ -273,7 +274,7 @@ def test_members_that_stand_by_are_not_missing() -> None:
     m.run(45 * SECOND)
     diagnose(m)
     m.run(HOUR, 10 * MINUTE)
-    assert (m["db"].state, m["db"].error_budget.outage, m.fired) == ("healthy", 0, [])
+    assert (m["db"].state, m["db"].error_budget.outage, m.fired) == (NOT_ASKED, 0, [])
 
 
 def test_deployments_with_claims_and_pods_of_operators_are_workloads() -> None:
@@ -300,7 +301,7 @@ def test_deployments_with_claims_and_pods_of_operators_are_workloads() -> None:
     m.run(MINUTE)
     assert [x.state for x in m["Cluster/pg"].members] == ["ready", "missing"] and m["Cluster/pg"].state == "degraded"
     m.run(20 * MINUTE)
-    assert (m["Cluster/pg"].wanted, m["Cluster/pg"].state, m.fired) == (1, "healthy", [])
+    assert (m["Cluster/pg"].wanted, m["Cluster/pg"].state, m.fired) == (1, NOT_ASKED, [])
 
 
 def test_own_alerts_are_those_of_the_rules() -> None:
@@ -323,7 +324,7 @@ def test_stateful_sets_of_one_application_share_its_quorum() -> None:
     assert (m["a"].state, m["b"].needed, m.pages(), m.outages) == ("degraded", 1, [], {})
     set_ready(m, False, "b-0")
     m.run(5 * MINUTE)
-    assert [m[name].state for name in "abc"] == ["down", "down", "healthy"]
+    assert [m[name].state for name in "abc"] == ["down", "down", NOT_ASKED]
     assert "QuorateQuorumLost" in m.pages()
     set_ready(m, True, "b-0")
     m.run(2 * MINUTE)

@@ -6,6 +6,7 @@ from scenarios.three_days import LENGTH, NODES, ThreeDays
 from tests.watch.monitored import Monitored
 
 from quorate.kube.clock import HOUR, MINUTE, SECOND
+from quorate.model.status.health import NOT_ASKED
 from quorate.simulator.world import create_world
 from quorate.simulator.world_config import WorldConfig
 
@@ -24,4 +25,4 @@ def test_every_incident_alerts_in_time_and_nothing_else_does() -> None:
     assert left == []
     for workload in m.workloads.values():
         assert abs(workload.error_budget.outage - days.outage[workload.name]) <= 3 * SECOND
-    assert sum(days.outage.values()) > HOUR and {w.state for w in m.workloads.values()} == {"healthy"}
+    assert sum(days.outage.values()) > HOUR and {w.state for w in m.workloads.values()} == {NOT_ASKED}

@@ -8,6 +8,7 @@ from tests.watch.monitored import Monitored
 from tests.watch.test_monitor import DB, SETS, cordon, cordon_all, diagnose, scale, set_ready, silenced, watched
 
 from quorate.kube.clock import HOUR, MINUTE, SECOND
+from quorate.model.status.health import NOT_ASKED
 from quorate.monitoring.slo.objective import Availability, Objective
 from quorate.simulator.world_config import WorldConfig
 from quorate.watch import tracker
@@ -127,7 +128,7 @@ def test_one_standby_of_three_does_not_do_away_with_the_majority() -> None:
     set_ready(m, False, "db-2")
     m.run(45 * SECOND)
     diagnose(m)
-    assert m["db"].state == "healthy"
+    assert m["db"].state == NOT_ASKED
     set_ready(m, False, "db-1")
     m.run(MINUTE)
     assert m["db"].state == "down"
@@ -150,7 +151,7 @@ def test_standbys_do_not_renew_the_budget_at_a_restart(restarts_while_down: bool
     if not restarts_while_down:
         m = Monitored(m.cluster, outages=m.outages)
     diagnose(m)
-    assert m["db"].state == "healthy" and abs(m["db"].error_budget.outage - 10 * MINUTE) < MINUTE
+    assert m["db"].state == NOT_ASKED and abs(m["db"].error_budget.outage - 10 * MINUTE) < MINUTE
 
 
 def operator_pod(cluster: ScenarioCluster, name: str, **annotations: str) -> None:

@@ -17,6 +17,7 @@ from quorate.cli.watch import tested_of as summary_of_test
 from quorate.inputs.given import Input
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.model.evidence import Evidence
+from quorate.model.status.health import NOT_ASKED
 from quorate.monitoring.slo.objective import Availability, Objective
 from quorate.rehearse.what_if.effects import what_if
 from quorate.rehearse.what_if.reading import read_cluster
@@ -94,12 +95,12 @@ def test_a_role_label_is_used_without_exec(tmp_path: Path) -> None:
         with watcher(served, tmp_path) as found:
             pg = until(found, lambda w: w.replication)
     assert [member.role.leads for member in pg.members] == [False, True, False]
-    assert (pg.state, pg.replication.origin, pg.replication.writable) == ("healthy", "role labels", None)
+    assert (pg.state, pg.replication.origin, pg.replication.writable) == (NOT_ASKED, "role labels", None)
 
 
 def test_an_outage_is_explained_and_remembered(cluster: Cluster, tmp_path: Path) -> None:
     with watcher(cluster, tmp_path) as first:
-        until(first, lambda w: w.state == "healthy")
+        until(first, lambda w: w.state == NOT_ASKED)
         before, version = first.now, first.overview.update(0, 0).version
         with pytest.raises(HistoryError, match="another quorate watch"):
             Watcher(connect(cluster.kubeconfig), WatchOptions(data_dir=tmp_path), print)
@@ -110,11 +111,11 @@ def test_an_outage_is_explained_and_remembered(cluster: Cluster, tmp_path: Path)
         update = first.overview.update(version, 0)
         assert (update.complete, update.workloads, update.nodes) == (False, (etcd,), None)
         cluster.advance("6m")
-        outage = until(first, lambda w: w.state == "healthy").error_budget.outage
+        outage = until(first, lambda w: w.state == NOT_ASKED).error_budget.outage
     with watcher(cluster, tmp_path) as second:
         assert until(second, bool).error_budget.outage == outage > 3 * MINUTE
         overview = second.overview
-        assert [w["state"] for w in overview.workloads_at(before)] == ["healthy"]
+        assert [w["state"] for w in overview.workloads_at(before)] == [NOT_ASKED]
         kinds = [entry.kind for entry in overview.timeline(None, "default/etcd", 100)]
         assert {"recovered", "down", "problem", "alert", "member"} <= set(kinds)
         points = overview.points("default/etcd")
@@ -125,7 +126,7 @@ def test_a_cluster_that_does_not_respond_is_not_shown_as_well(
     cluster: Cluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with watcher(cluster, tmp_path) as found:
-        until(found, lambda w: w.state == "healthy")
+        until(found, lambda w: w.state == NOT_ASKED)
         monkeypatch.setattr(watching, "MAX_DELAY", 0.5)
         cluster.stop()
         until(found, lambda _: any(entry.text != "watch started" for entry in found.overview.timeline(None, "", 1)))
@@ -187,7 +188,7 @@ def test_in_a_crowded_namespace_a_neighbour_is_still_found_to_be_the_cause(
 def test_the_api_has_the_state_and_the_diagnosis(cluster: Cluster, tmp_path: Path) -> None:
     given = Input(kubeconfig=cluster.kubeconfig)
     report = first_state(given, tmp_path)
-    assert (report["exitCode"], report["summary"]) == (0, "No problems with statefulset/etcd in default.")
+    assert (report["exitCode"], report["summary"]) == (0, "statefulset/etcd in default is ready, members not asked.")
     cluster.faults.inject("pod-crashing", pod="etcd-1", exit_code=137)
     cluster.advance("3m")
     report = first_state(given, tmp_path / "later")

@@ -5,7 +5,14 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import partial
 
-from quorate.diagnose.api import DiagnosisRequest, Target, TargetError, diagnose_cluster, diagnose_world
+from quorate.diagnose.api import (
+    DiagnosisRequest,
+    DiagnosisResult,
+    Target,
+    TargetError,
+    diagnose_cluster,
+    diagnose_world,
+)
 from quorate.engine.group_view import GroupReader, GroupView
 from quorate.engine.plan import Rehearsal
 from quorate.engine.runner import (
@@ -35,6 +42,7 @@ from quorate.kube.volume_snapshots import SNAPSHOTS
 from quorate.model.evidence import ListRequest
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
 from quorate.model.leaders import has_leading_label
+from quorate.model.status.unfinished import CHANGE_UNFINISHED
 from quorate.simulator.apiserver.store import Change
 from quorate.simulator.cluster_copy import copy_cluster, simulated
 from quorate.simulator.controllers import statefulset
@@ -218,7 +226,12 @@ def causes_of(cluster: ClusterClient, pod: ObjectRef) -> str:
         found = diagnose_cluster(cluster, DiagnosisRequest(((target, None),), pod.namespace))
     except (ClusterError, TargetError):
         return ""
-    return "; ".join(d.first.sentence for d in found.diagnoses if d.first is not None)
+    return _main_causes(found)
+
+
+def _main_causes(found: DiagnosisResult) -> str:
+    """That the change itself is unfinished is no cause."""
+    return "; ".join(d.first.sentence for d in found.diagnoses if d.first and d.first.cause != CHANGE_UNFINISHED)
 
 
 def _causes(world: World, target: Target) -> str:
@@ -227,9 +240,8 @@ def _causes(world: World, target: Target) -> str:
     try:
         found = diagnose_world(world, DiagnosisRequest(((target, None),), target.namespace))
     except TargetError:
-        found = None
-    causes = [d.first.sentence for d in found.diagnoses if d.first is not None] if found else []
-    return "; ".join(causes) or "cause unknown"
+        return "cause unknown"
+    return _main_causes(found) or "cause unknown"
 
 
 def rehearse(

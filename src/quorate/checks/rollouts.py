@@ -26,7 +26,6 @@ from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, Duration
 from quorate.kube.objects import field_at, name_of
 from quorate.kube.pod import condition, is_ready
-from quorate.kube.stateful_sets import RECORD_PREFIX
 from quorate.kube.times import human_duration
 from quorate.kube.versions import DEFAULT, MAX_UNAVAILABLE, NEWEST, Kubernetes
 from quorate.model.application import who_must_serve
@@ -35,6 +34,7 @@ from quorate.model.events import created_at, instant
 from quorate.model.external_owners import last_applied, spec_writes
 from quorate.model.finding import Finding, Observed, Proof, Simulated, refuted
 from quorate.model.fix import Delete, Edit, Fix, ObjectRef, apply_actions, edit
+from quorate.model.status.unfinished import change_of_set
 from quorate.model.wording import verb
 from quorate.model.workload import Workload
 from quorate.simulator.controllers.statefulset.decide import max_unavailable
@@ -82,7 +82,7 @@ def min_age(workload: AuditedWorkload) -> Duration | None:
 
 def is_being_changed(workload: AuditedWorkload) -> bool:
     """Whether `quorate rollout` or `quorate resize` has begun and not ended."""
-    return workload.scope.get(CONFIG_MAPS, RECORD_PREFIX + workload.name) is not None
+    return change_of_set(workload.scope.evidence, workload.namespace, workload.name) is not None
 
 
 def revision_evidence(workload: AuditedWorkload, outdated: list[Obj]) -> str:

@@ -44,7 +44,7 @@ Examples:
   quorate diagnose sts/kafka --report out.md   also write an incident report
   quorate diagnose sts/kafka --fix             show the fix, ask, apply it
 
-Exit code: 0 healthy or progressing, 1 a problem was found, 2 an error, or the cause is unknown.
+Exit code: 0 healthy, ready or progressing, 1 a problem was found, 2 an error, or the cause is unknown.
 With --fix: 0 healthy now, 1 a problem remains, 2 the fix could not be applied.
 """
 

@@ -28,7 +28,7 @@ Examples:
   quorate status -A --watch              the whole cluster, refreshed
   quorate status --no-exec --prometheus http://localhost:9090
 
-Exit codes: 0 no problem; 1 a workload has a problem; 2 an error, or the status of a workload is unknown.
+Exit codes: 0 no problem; 1 a problem or an unfinished change; 2 an error, a status is unknown, or members were not asked.
 """
 
 

@@ -126,7 +126,8 @@ def _with_answers(
     if not applications:
         return evidence
     on_progress("asking the members")
-    answers = Members.of(cluster).ask(applications) if request.ask else request.answers
+    members = replace(Members.of(cluster), retries_timeouts=True)
+    answers = members.ask(applications) if request.ask else request.answers
     return completed(replace(evidence, answers=answers), applications, request.prometheus)
 
 

@@ -14,12 +14,14 @@ from quorate.model.command import Command
 from quorate.model.finding import Finding, Observed, Unknown, by_severity
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.not_judged import shown_name
+from quorate.model.status.health import NO_PROBLEM, NoProblem
+from quorate.model.status.health import Verdict as HealthVerdict
 from quorate.model.unknown_fields import readable
 
-Verdict = Literal["healthy", "progressing", "problem", "unknown"]
-"""progressing: a change is in progress and nothing is wrong. unknown: there are symptoms, but no cause was found."""
+Verdict = Literal["problem", "unknown", "progressing", NoProblem]
+"""The worst first. progressing: a change is in progress and nothing is wrong. unknown: there are symptoms, but no cause was found."""
 
-EXIT: dict[Verdict, int] = {"healthy": 0, "progressing": 0, "problem": 1, "unknown": 2}
+EXIT: dict[Verdict, int] = {"problem": 1, "unknown": 2}
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,6 +51,13 @@ class Diagnosis:
     resource: str = ""
     members: str = ""
     """Whether its members were asked, and what is not known of them; "" if its software has no queries."""
+    health: HealthVerdict | None = None
+    """The verdict on its whole application, as `status` shows it; None if it is not stateful."""
+
+    @property
+    def is_ok(self) -> bool:
+        """Whether nothing is wrong or in progress, whether or not its members were asked."""
+        return self.verdict in NO_PROBLEM
 
     @property
     def ref(self) -> ObjectRef:
@@ -80,7 +89,7 @@ class Diagnosis:
 
     @property
     def exit_code(self) -> int:
-        return EXIT[self.verdict]
+        return EXIT.get(self.verdict, 0)
 
 
 def as_finding(diagnosis: Diagnosis, hypothesis: Hypothesis) -> Finding:

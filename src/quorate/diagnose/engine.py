@@ -9,7 +9,7 @@ from quorate.diagnose.detection import findings_of
 from quorate.diagnose.diagnosis import Diagnosis, Verdict
 from quorate.diagnose.hypothesis import EvidenceItem, Hypothesis
 from quorate.diagnose.logs.digest import folded_logs
-from quorate.diagnose.members import coverage_of
+from quorate.diagnose.members import coverage_of, health_of_case
 from quorate.diagnose.playbook import Playbook, choose_playbook
 from quorate.diagnose.playbook_run import run_playbook
 from quorate.diagnose.rollouts import recent_update, update_that_began_it
@@ -33,6 +33,7 @@ from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix
 from quorate.model.not_judged import shown_name, with_shown_names
 from quorate.model.pod_state import FEW_RESTARTS, SETTLED
+from quorate.model.status.health import NO_PROBLEM
 from quorate.model.unknown_fields import is_from_text, is_unnamed, without_unknown_names
 
 T = TypeVar("T")
@@ -48,9 +49,10 @@ def diagnose_case(case: Case, book: Playbook | None = None, books: Sequence[Play
     """Diagnose a case with the playbook `book`. Without one the symptoms choose it, from `books` first."""
     symptoms = symptoms_of(case)
     findings, unexamined = findings_of(case)
-    if _verdict(symptoms, findings) == "healthy":
+    if not symptoms and not _has_problem(findings):
         symptoms = unread_evidence(case)
-    verdict = _verdict(symptoms, findings)
+    verdict = _verdict(case, symptoms, findings)
+    health = health_of_case(case)
     findings = _relevant(verdict, findings)
     if verdict == "problem":
         findings = _with_update(case, findings)
@@ -58,7 +60,7 @@ def diagnose_case(case: Case, book: Playbook | None = None, books: Sequence[Play
     if onset is None and verdict == "problem":
         onset = earliest(f.since for f in findings if f.severity == "problem")
     playbook_run, timeline = None, []
-    if verdict != "healthy" or book is not None:
+    if verdict not in NO_PROBLEM or book is not None:
         book = book or choose_playbook(_playbook_symptoms(case, symptoms, findings), case.kind, books)
         playbook_run = run_playbook(book, case, onset, findings) if book is not None else None
         timeline = shorten(timeline_of(case), onset)
@@ -76,9 +78,13 @@ def diagnose_case(case: Case, book: Playbook | None = None, books: Sequence[Play
         blast_radius=blast_radius_of(case),
         playbook=playbook_run,
         timeline=tuple(timeline),
-        unread=(*(u.text() for u in case.evidence.unread), *(_missing_resources(case) if verdict != "healthy" else ())),
+        unread=(
+            *(u.text() for u in case.evidence.unread),
+            *(_missing_resources(case) if verdict not in NO_PROBLEM else ()),
+        ),
         unexamined=tuple(unexamined),
         remarks=case.evidence.remarks,
+        health=health.verdict if health else None,
         members=coverage_of(case),
         logs=folded_logs(case, SHOWN_PATTERNS) if _lacks_cause(verdict, findings) else (),
         next_steps=tuple(map(without_unknown_names, next_steps(case))) if _is_open(case, verdict) else (),
@@ -114,7 +120,7 @@ def _lacks_cause(verdict: Verdict, findings: list[Hypothesis]) -> bool:
 
 def _is_open(case: Case, verdict: Verdict) -> bool:
     """Whether more has to be read: the cause is unknown, or a pasted text shows no more than that pods are ready."""
-    is_text = verdict == "healthy" and case.desired > 0 and is_from_text(case.obj)
+    is_text = verdict in NO_PROBLEM and case.desired > 0 and is_from_text(case.obj)
     return verdict == "unknown" or (is_text and bool(unread_parts(case)))
 
 
@@ -157,29 +163,37 @@ def _playbook_symptoms(case: Case, symptoms: list[Symptom], findings: list[Hypot
     return [name for name in SYMPTOMS if name in present]
 
 
-def _verdict(symptoms: list[Symptom], findings: list[Hypothesis]) -> Verdict:
-    if any(f.severity == "problem" and f.counts for f in findings):
+def _has_problem(findings: list[Hypothesis]) -> bool:
+    return any(f.severity == "problem" and f.counts for f in findings)
+
+
+def _verdict(case: Case, symptoms: list[Symptom], findings: list[Hypothesis]) -> Verdict:
+    if _has_problem(findings):
         return "problem"
     if not symptoms:
-        return "healthy"
+        if case.desired and (health := health_of_case(case)):
+            return health.verdict_of_ready_part
+        return "ready" if "pods" in unread_parts(case) else "healthy"
     if any(f.severity == "progress" and f.counts for f in findings):
         return "progressing"
     return "unknown"
 
 
 def _relevant(verdict: Verdict, findings: list[Hypothesis]) -> list[Hypothesis]:
-    """Drop problems if the verdict is healthy or progressing, and progress if it is a problem."""
-    dropped = {"healthy": "problem", "progressing": "problem", "problem": "progress"}.get(verdict)
+    """Drop problems if the verdict is that there is none, and progress if it is a problem."""
+    dropped = {"problem": "progress", "unknown": None}.get(verdict, "problem")
     return [f for f in findings if f.severity != dropped]
 
 
 def _headline(case: Case, verdict: Verdict, symptoms: list[Symptom], findings: list[Hypothesis]) -> str:
     name = shown_name(case.ref)
-    if verdict == "healthy":
+    if verdict in NO_PROBLEM:
         seen = f"{case.ready} of {case.desired} ready" if case.desired and case.is_ready_known else ""
+        if (health := health_of_case(case)) and health.issues:
+            return f"{name}: {seen or 'no problem'}, but its application is {health.verdict}: {health.issues[0].text}"
         if unread := unread_parts(case):
             return f"{name}: {seen or 'no problem'} in what was read; not read: {', '.join(unread)}"
-        return f"{name} is healthy{f': {seen}' if seen else ''}{_lately(case)}"
+        return f"{name} is {verdict}{f': {seen}' if seen else ''}{_lately(case)}"
     first = next((f for f in findings if f.severity == ("progress" if verdict == "progressing" else "problem")), None)
     if verdict in ("problem", "progressing") and first is not None:
         return first.sentence

@@ -11,6 +11,7 @@ from quorate.model.logs.messages import messages_of
 from quorate.model.status.calls import status_section
 from quorate.model.status.fallbacks import SOURCES
 from quorate.model.status.group import GroupStatus, Problem
+from quorate.model.status.health import Health, health_of, stopped_monitors
 from quorate.model.wording import join_words, plural
 from quorate.model.workload import Workload
 
@@ -18,43 +19,45 @@ NOT_ASKED = "the members were not asked"
 PRIMARY = lazy_regex(r"(?i)^(?:primary|master|leader|writer|rw)$")
 REPLICA = lazy_regex(r"(?i)^(?:replica|slave|standby|secondary|follower|reader|read|ro)$")
 """Values of the labels by which operators and charts tell the members apart."""
-_HANGS = lazy_regex(r"(?i)timed? ?out|deadline")
+
+
+@per_case
+def health_of_case(case: Case) -> Health | None:
+    """Return the health of its application; None if it has no pods, or they are not stateful."""
+    if not case.has_pods or case.application is None:
+        return None
+    return health_of(case.evidence, case.application, standbys=[pod.name for pod in case.in_stage("standby")])
 
 
 @per_case
 def group_of(case: Case) -> GroupStatus | None:
     """Return the status of its application; None if no member was asked."""
-    if not case.evidence.answers or case.application is None:
+    health = health_of_case(case) if case.evidence.answers else None
+    if health is None or (group := health.group) is None:
         return None
-    group = GroupStatus(case.application, case.evidence.answers)
     return group if any(m.pod and (m.state or m.answer.outcome != "not-asked") for m in group.members) else None
 
 
 def problems_of(case: Case) -> list[Problem]:
     """Return the problems of its group; for a pod, without those that are only about others."""
-    problems = group.problems if (group := group_of(case)) else ()
-    if (
-        group
-        and case.kind != "Pod"
-        and [p.id for p in problems] == ["member-unresponsive"]
-        and _is_only_late(case, group)
-    ):
+    if (group := group_of(case)) is None:
         return []
+    problems = (*group.problems, *stopped_monitors(case.evidence, group.application))
     return [p for p in problems if case.kind != "Pod" or not p.pods or case.name in p.pods]
 
 
-def _is_only_late(case: Case, group: GroupStatus) -> bool:
-    """Whether a query timed out as on a busy node: once and nobody suffers, or while its callers get answers, if only errors."""
-    late = [m for m in group.members if m.answer.outcome == "timeout" and m.pod]
-    is_read = all(case.evidence.log(m.pod, c["name"]) for m in late if m.pod for c in m.pod["spec"]["containers"][:1])
+def may_be_only_late(case: Case, group: GroupStatus) -> bool:
+    """Whether a busy node can explain all problems of a group: no second query was sent, and no log shows trouble."""
+    if case.kind == "Pod" or any(problem.id != "member-unresponsive" for problem in group.problems):
+        return False
+    for member in (m for m in group.members if m.answer.outcome == "timeout"):
+        has_log = member.pod and case.evidence.log(member.pod, member.pod["spec"]["containers"][0]["name"])
+        if member.answer.retried or member.answer.source == "simulation" or not has_log:
+            return False
     callers = [case.other(caller) for service in case.services for caller, _ in case.callers_of(service)]
-    complaints = [problem.text for caller in callers for problem in logged_problems(caller)]
-    if complaints and not case.unhealthy_pods and not any(map(_HANGS.search, complaints)):
-        return True
-    is_quiet = not any(
+    return not any(
         c.unhealthy_pods or logged_problems(c) or lasting_errors(c) or slowdown_of(c) for c in (case, *callers)
     )
-    return is_read and is_quiet and all(sum(a.outcome == "timeout" for a in m.answers) == 1 for m in late)
 
 
 def members_away(case: Case) -> dict[str, Workload]:

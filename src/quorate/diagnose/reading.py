@@ -110,7 +110,9 @@ def elsewhere_requests(evidence: Evidence, request: DiagnosisRequest) -> list[Li
         kinds = [
             k for t, _ in request.targets for k in ((t.kind,) if t.kind else ("StatefulSet", "Deployment", "DaemonSet"))
         ]
-        records = [CONFIG_MAPS] if "StatefulSet" in kinds else []  # A resize deletes the StatefulSet briefly.
+        records = (
+            [CONFIG_MAPS] if "StatefulSet" in kinds or not kinds else []
+        )  # A resize deletes the StatefulSet briefly.
         return [NAMESPACES, *records, *(ListRequest(KINDS[k], "everywhere") for k in kinds if k in KINDS)]
     return []
 

@@ -29,13 +29,14 @@ MAX_CALLERS = 5
 
 
 def neighbours_of(case: Case) -> list[Case]:
-    """Return what can be wrong while the pods of a workload are healthy: its Services, autoscalers and servers."""
+    """Return what can be wrong while the pods of a workload are healthy: the rest of its application, its Services, autoscalers and servers."""
     if case.kind not in WORKLOADS or not case.desired:
         return []
     scalers = [s for s in case.listed(AUTOSCALERS) if target_of(s) == (case.kind, case.name)]
     called = [c.service for c in case.calls if c.service is not None and c.address.sure]
     servers = [server for service in called for server in case.servers_of(service)]
-    return [case.other(obj) for obj in unique([*case.services, *scalers, *called, *servers])]
+    peers = [w.obj for w in case.application.workloads if not w.is_equivalent] if case.application else []
+    return [case.other(obj) for obj in unique([*peers, *case.services, *scalers, *called, *servers])]
 
 
 def complaining_callers_of(case: Case) -> list[Case]:
@@ -147,7 +148,7 @@ def diagnose_evidence(
     for number, (case, book) in enumerate(cases, 1):
         on_progress(f"diagnosing {number} of {len(cases)}: {case.ref.argument}")
         diagnoses.append(diagnose_case(case, book, request.books))
-    if request.targets and all(d.verdict == "healthy" for d in diagnoses):
+    if request.targets and all(d.is_ok for d in diagnoses):
         diagnoses += _beside([case for case, _ in cases], request)
     kinds = {d.kind for d in diagnoses}
     if not request.healthy:
@@ -181,7 +182,7 @@ def _beside(cases: list[Case], request: DiagnosisRequest) -> list[Diagnosis]:
 
 def _is_needless(diagnosis: Diagnosis) -> bool:
     """Whether it only says that an object without pods of its own is healthy."""
-    return diagnosis.verdict == "healthy" and not diagnosis.findings and diagnosis.kind not in (*WORKLOADS, *ALONE)
+    return diagnosis.is_ok and not diagnosis.findings and diagnosis.kind not in (*WORKLOADS, *ALONE)
 
 
 def cases_of(evidence: Evidence, request: DiagnosisRequest) -> list[tuple[Case, Playbook | None]]:

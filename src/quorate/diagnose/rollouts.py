@@ -127,13 +127,14 @@ def downgrade_of(case: Case, to: Revision) -> str:
 def with_rollback(case: Case, advice: Fix) -> Fix:
     """Add the way back, if the newest revision introduced the problem: as a command unless the advice has a complete one."""
     to, change = revision_before_trouble(case), unfinished_change(case)
+    abort = change.abort if change else None
     remedy = Remedy("fix-then-delete" if case.ordered or case.strategy == "OnDelete" else "undo", case.label)
-    if to is None or remedy in advice.remedies or (change and Manual(change.go_back) in advice.steps):
+    if to is None or remedy in advice.remedies or (abort and Manual(abort) in advice.steps):
         return advice
     if why := downgrade_of(case, to):
         return advice if why in advice.risk else replace(advice, risk="; ".join(filter(None, (advice.risk, why))))
-    if change is not None:  # It notices another template, and stops.
-        steps = (*(s for s in advice.steps if not corrects_template(case, s)), Manual(change.go_back))
+    if change and abort:  # It notices another template, and stops.
+        steps = (*(s for s in advice.steps if not corrects_template(case, s)), Manual(abort))
         return replace(advice, title=f"{advice.title}. Or abort the {change.kind} in progress", steps=steps)
     advice = replace(advice, remedies=(*advice.remedies, remedy))
     if advice.actions and all(map(is_complete, advice.actions)):

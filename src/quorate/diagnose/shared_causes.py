@@ -4,9 +4,10 @@ import re
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from typing import get_args
 
 from quorate.diagnose.advice.following import safe
-from quorate.diagnose.diagnosis import Diagnosis
+from quorate.diagnose.diagnosis import Diagnosis, Verdict
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.symptoms import earliest
 from quorate.kube.clock import HOUR
@@ -97,7 +98,7 @@ def urgency(diagnosis: Diagnosis) -> tuple[object, ...]:
     )
 
 
-_VERDICTS = ("problem", "unknown", "progressing", "healthy")
+_VERDICTS = get_args(Verdict)
 
 
 def by_importance(diagnoses: Sequence[Diagnosis]) -> list[Diagnosis]:

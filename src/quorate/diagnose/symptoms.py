@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.hypothesis import BlastRadius
-from quorate.diagnose.members import group_of, problems_of
+from quorate.diagnose.members import health_of_case, problems_of
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ALONE
 from quorate.kube import Obj
@@ -19,7 +19,7 @@ from quorate.model.logs.lines import parse_lines
 from quorate.model.logs.messages import messages_of
 from quorate.model.logs.quoted_errors import harmless_meaning
 from quorate.model.pod_state import PodState
-from quorate.model.status.group import TITLES
+from quorate.model.status.health import Issue
 from quorate.model.unknown_fields import (
     AT_LEAST,
     NO_ENDPOINTS,
@@ -130,25 +130,29 @@ def earliest(times: Iterable[Instant | None]) -> Instant | None:
 
 
 def unread_evidence(case: Case) -> list[Symptom]:
-    """Ready pods do not show that they work: a workload is not healthy if its events, all its logs or all its members could not be read."""
-    logs = {f"log of {pod.name}" for pod in case.pods}
-    if not case.has_pods or not case.in_stage("ready"):
+    """Return why an object without symptoms is not known to be well: its pods, members, events or all its logs could not be read."""
+    if not case.has_pods:
         return []
-    group = group_of(case)
-    if group and all(member.answer.outcome in ("timeout", "unreachable") for member in group.members):
-        return [Symptom("unread", f"{case.ready} of {case.desired} ready, but no member has answered", case.label)]
+    ready = f"{case.ready} of {case.desired} ready"
+    if case.desired and not case.pods_read and (reason := case.evidence.why_unread("pods")):
+        return [Symptom("unread", f"{ready} by its status, but its pods were not read: {reason}", case.label)]
+    if case.desired and (health := health_of_case(case)) and health.unknowns:
+        return [Symptom("unread", f"{ready}, but {health.unknowns[0]}", case.label)]
+    if not case.in_stage("ready"):
+        return []
+    logs = {f"log of {pod.name}" for pod in case.pods}
     gaps = [u for u in case.evidence.unread if u.namespace in ("", case.namespace) and u.resource in (*logs, "events")]
     if not gaps or (
         gaps[0].resource != "events" and any(case.log_of(p, c["name"]) for p in case.pods for c in p.containers)
     ):
         return []
-    return [Symptom("unread", f"{case.ready} of {case.desired} ready, but not read: {gaps[0].text()}", case.label)]
+    return [Symptom("unread", f"{ready}, but not read: {gaps[0].text()}", case.label)]
 
 
 def _of_members(case: Case, others: list[Symptom]) -> list[Symptom]:
     """Return the most serious problem of its group, so that it is never healthy. That a pod is down is said only once."""
     problems = [p for p in problems_of(case) if not (others and p.id == "member-down")]
-    return [Symptom("members", TITLES[p.id], "the answers of the members") for p in problems[:1]]
+    return [Symptom("members", Issue.of_problem(p).title, "the answers of the members") for p in problems[:1]]
 
 
 OF_OBJECTS = ("not-applied", "immutable", "budget", "retired-version")

@@ -7,13 +7,14 @@ from quorate.diagnose.graph import concerned_objects
 from quorate.diagnose.kind_names import CRDS, custom_resource, custom_resources
 from quorate.diagnose.network.calls import callers_of
 from quorate.diagnose.selection import unique
-from quorate.diagnose.unfinished_change import change_of_set
 from quorate.diagnose.workload import ALONE, KINDS, OTHERS, claim_owner, has_succeeded_since, workload_of
 from quorate.kube import Obj
 from quorate.kube.objects import WORKLOADS, name_of, namespace_of, status_of, uid_of
 from quorate.kube.pod import is_terminating
+from quorate.kube.stateful_sets import RECORD_PREFIX
 from quorate.kube.suggestions import nearest
 from quorate.model.evidence import Evidence, remembered
+from quorate.model.status.unfinished import recorded_in, unfinished_changes
 from quorate.model.target import Target, TargetError, built_in_names, unknown_kind
 
 
@@ -32,6 +33,8 @@ class AmbiguousTargetError(TargetError):
 
 def resolve(evidence: Evidence, target: Target) -> list[Obj]:
     """Return the objects to diagnose for a target: it or its workload, then the workloads that it concerns. Raises TargetError."""
+    if records := _records_of_deleted_set(evidence, target):
+        return records
     target = identify(evidence, target)
     inside = everything(evidence, target.name) if target.kind == "Namespace" else []
     if inside and evidence.get("namespaces", "", target.name) is None:
@@ -43,7 +46,8 @@ def resolve(evidence: Evidence, target: Target) -> list[Obj]:
         case "PersistentVolumeClaim":
             return [claim_owner(evidence, obj)]
         case "Node":
-            return concerned_objects(evidence, obj)
+            concerned = concerned_objects(evidence, obj)
+            return unique([obj, *concerned]) if recorded_in(obj) else concerned
         case "Namespace":
             return unique([obj, *inside])
         case "Service":
@@ -63,6 +67,8 @@ def identify(evidence: Evidence, target: Target) -> Target:
     """Return the target with its kind. Raises AmbiguousTargetError if several workloads have the name, and TargetError if nothing has."""
     if target.kind:
         return target if target.resource else _of_custom_kind(evidence, target)
+    if _records_of_deleted_set(evidence, target):
+        return replace(target, kind="StatefulSet")
     custom = [Target(evidence.list(r)[0]["kind"], "", None, r) for r in custom_resources(evidence)]
     kinds = (*ALONE, "Node", "PodDisruptionBudget", *(k for k in OTHERS if k != "Namespace"))
     for choices in (
@@ -85,6 +91,23 @@ def identify(evidence: Evidence, target: Target) -> Target:
         if found:
             raise AmbiguousTargetError(target.name, tuple(found))
     raise _unknown_name(evidence, target)
+
+
+def _records(evidence: Evidence, namespace: str | None) -> list[Obj]:
+    """Return the ConfigMaps and Nodes that record an unfinished change for which no StatefulSet stands."""
+    records = []
+    for change in unfinished_changes(evidence, namespace):
+        target = change.target
+        has_set = target.kind == "StatefulSet" and evidence.get(target.resource, target.namespace, target.name)
+        if not has_set and namespace in (None, change.record.namespace):
+            records.append(evidence.get(change.record.resource, change.record.namespace, change.record.name))
+    return [*filter(None, records)]
+
+
+def _records_of_deleted_set(evidence: Evidence, target: Target) -> list[Obj]:
+    if target.kind not in ("", "StatefulSet"):
+        return []
+    return [obj for obj in _records(evidence, target.namespace) if name_of(obj) == RECORD_PREFIX + target.name]
 
 
 def _of_custom_kind(evidence: Evidence, target: Target) -> Target:
@@ -157,11 +180,6 @@ def _missing(evidence: Evidence, target: Target, named: list[Obj]) -> TargetErro
         return TargetError(f"{message}: the data that was read has no {target.resource}")
     if named:
         return TargetError(f"no {what}{where}; {_offer(named)}")
-    change = change_of_set(evidence, target.namespace or "", target.name) if target.kind == "StatefulSet" else None
-    if change is not None and change.kind == "resize":
-        return TargetError(
-            f"no {change.label}{where}: a resize of it is in progress or was interrupted; to continue: {change.go_on}"
-        )
     check_namespace(evidence, target.name if target.kind == "Namespace" else target.namespace)
     here = [o for o in evidence.list(target.resource) if _is_in(o, target.namespace)]
     other = next((o for o in workloads(evidence, target.namespace) if name_of(o) == target.name), None)
@@ -214,6 +232,6 @@ def others(evidence: Evidence, namespace: str | None = None) -> list[Obj]:
 
 def everything(evidence: Evidence, namespace: str | None = None) -> list[Obj]:
     """Return all objects to diagnose. Nodes and PDBs are diagnosed with the workloads that they concern, unless there are none."""
-    found = [*workloads(evidence, namespace), *others(evidence, namespace)]
+    found = [*workloads(evidence, namespace), *others(evidence, namespace), *_records(evidence, namespace)]
     nodes = evidence.list("nodes") if namespace is None else ()
     return found or [*nodes, *evidence.list("poddisruptionbudgets.policy", namespace)]

@@ -63,7 +63,7 @@ def _newly_unread(old: DiagnosisResult, new: DiagnosisResult) -> str:
 
 
 def _all_healthy(result: DiagnosisResult) -> bool:
-    return all(d.verdict == "healthy" for d in result.diagnoses)
+    return all(d.is_ok for d in result.diagnoses)
 
 
 def changes(before: Sequence[Diagnosis], after: Sequence[Diagnosis]) -> Iterator[str]:
@@ -77,12 +77,12 @@ def changes(before: Sequence[Diagnosis], after: Sequence[Diagnosis]) -> Iterator
 
 
 def _changes_of(old: Diagnosis | None, new: Diagnosis) -> Iterator[str]:
-    is_healthy = new.verdict == "healthy"
+    is_healthy = new.is_ok
     if old is None:
         yield from () if is_healthy else [f"{new.verdict}: {new.headline}"]
         return
     if new.verdict != old.verdict:
-        headline = f": {new.headline}" if new.verdict in ("healthy", "progressing") else ""
+        headline = f": {new.headline}" if not new.exit_code else ""
         yield f"{new.verdict}, was {old.verdict}{headline}"
     if new.blast_radius.text() != old.blast_radius.text() and not is_healthy:
         yield new.blast_radius.text()

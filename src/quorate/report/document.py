@@ -18,7 +18,7 @@ STATUS_STYLES: Mapping[str, Style] = {
     **dict.fromkeys(("pass", "passed", "healthy", "ready", "done", "correlated"), "good"),
     **dict.fromkeys(("degraded", "warning", "unknown", "check manually", "not judged", "no evidence"), "warning"),
     **dict.fromkeys(("fail", "failed", "error", "found", "problem", "down", "split brain", "not done"), "bad"),
-    **dict.fromkeys(("note", "accepted", "progressing", "changing"), "info"),
+    **dict.fromkeys(("note", "accepted", "progressing", "changing", "ready, members not asked"), "info"),
 }
 """The verdicts, severities and states of all commands. Others are dim."""
 

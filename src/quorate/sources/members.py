@@ -16,7 +16,7 @@ from quorate.kube.objects import name_of, namespace_of
 from quorate.kube.pod import container_statuses, is_ready, phase, sidecar_statuses
 from quorate.model.application import Application
 from quorate.model.redaction import sanitize, sanitize_data
-from quorate.model.status.answers import Answer, Answers, Outcome, Reply, answer_from
+from quorate.model.status.answers import Answer, Answers, Outcome, Reply, answer_from, failure_of
 from quorate.model.status.calls import Connect, Request, container_of, requests_for, status_section
 from quorate.model.status.group import GroupStatus, MemberStatus
 from quorate.software.entry import Software
@@ -43,12 +43,14 @@ class Members:
 
     limit   seconds for each query; None: as its entry says
     simulator   returns what answers instead if the cluster is simulated, which only its first response shows
+    retries_timeouts   whether a status query that times out is sent once more. That tells a hung member from a busy node
     """
 
     send: Send
     limit: float | None = None
     sleep: Callable[[float], None] = time.sleep
     simulator: Callable[[], Simulator | None] = lambda: None
+    retries_timeouts: bool = False
 
     @classmethod
     def of(cls, cluster: ClusterClient, limit: float | None = None) -> "Members":
@@ -68,7 +70,7 @@ class Members:
     def ask(self, applications: Sequence[Application]) -> Answers:
         """Return the answers of all pods of these applications, which are asked at the same time. Nothing is raised or changed.
 
-        Where one round leaves doubt, those that have answered are asked again, so a frozen member costs its time limit once.
+        Where one round leaves doubt, those that have answered are asked again, so a frozen member delays only one round.
         """
         answers: dict[tuple[str, str], list[Answer]] = defaultdict(list)
         members = ((member, one.pods.get(member.name)) for one in applications for member in one.members)
@@ -150,6 +152,11 @@ class Members:
             return Answer(reply.outcome, detail=message).failure
         return "" if re.search(action.accepted, f"{reply.text}\n{reply.stderr}") else message or "it printed nothing"
 
+    def _query(self, software: Software, query: Query, pod: Obj) -> Reply | None:
+        reply = self.run(software, query, pod)
+        failure = failure_of(status_section(software), reply) if reply and self.retries_timeouts else None
+        return self.run(software, query, pod) if failure and failure.outcome == "timeout" else reply
+
     def _round(self, pods: Sequence[tuple[Software, Obj]]) -> Iterable[Answer]:
         if simulator := self.simulator():
             for software, pod in pods:
@@ -157,10 +164,11 @@ class Members:
             return
         sections = [status_section(software) for software, _ in pods]
         calls = [(one[0], query, one[1]) for one, s in zip(pods, sections, strict=True) for query in s.queries.values()]
-        replies = iter(map_in_threads(lambda call: self.run(*call), calls))
+        replies = iter(map_in_threads(lambda call: self._query(*call), calls))
         for (software, pod), section in zip(pods, sections, strict=True):
             own = {name: reply for name in section.queries if (reply := next(replies))}
-            yield answer_from(section, pod, own) if own else _not_asked(software)
+            answer = answer_from(section, pod, own) if own else _not_asked(software)
+            yield msgspec.structs.replace(answer, retried=self.retries_timeouts and answer.outcome == "timeout")
 
 
 def ask_simulator(get: Callable[[str, dict[str, str]], tuple[int, bytes]], pod: Obj, question: str) -> Answer:

@@ -11,14 +11,18 @@ from quorate.checks.scope import AuditedWorkload, scopes_of
 from quorate.inputs.given import Input
 from quorate.kube import Obj
 from quorate.kube.names import LEASES
+from quorate.kube.objects import labels_of, name_of
 from quorate.kube.pod import claim_names, node_of
+from quorate.kube.stateful_sets import parse_pod_name
 from quorate.kube.volume_snapshots import SNAPSHOTS
 from quorate.model.application import Application
 from quorate.model.backups import BACKUPS, SCHEDULES
 from quorate.model.evidence import Evidence, ListRequest
+from quorate.model.fix import ObjectRef
 from quorate.model.status.answers import Reply
 from quorate.model.status.calls import Request
 from quorate.model.status.fallbacks import operator_resource
+from quorate.model.status.unfinished import UnfinishedChange, unfinished_changes
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.reader import ClusterReader, check_namespace, with_volume_stats
@@ -60,7 +64,7 @@ def read(given: Input, limit: float | None = None) -> Reading:
     """Read a cluster, a dump or simulated manifests. `limit`: seconds for each query. Raises QuorateError."""
     sent: dict[Request, dict[tuple[str, str], None]] = defaultdict(dict)
     if given.is_live:
-        members = Members.of(given.cluster, limit)
+        members = replace(Members.of(given.cluster, limit), retries_timeouts=True)
 
         def send(namespace: str, pod: str, request: Request, seconds: float) -> Reply:
             sent[request][namespace, pod] = None
@@ -86,7 +90,7 @@ def _read_cluster(given: Input, members: Members | None, limit: float) -> Eviden
     if given.scope:
         check_namespace(cluster, first, given.scope)
     if not (applications := _applications(selected(given, first))):
-        return first
+        return first if given.scope else reader.read([ListRequest(NODES, optional=True)])  # Nodes record drains.
     cluster.timeouts = (limit, limit)
     kubelets = copy(cluster)  # those that hang must not count against the lists
     pods = (pod for one in applications for pod in one.pods.values() if claim_names(pod))
@@ -124,8 +128,29 @@ def selected(given: Input, evidence: Evidence) -> list[AuditedWorkload]:
         return [obj for peer in workload.peers for obj in (*peer.named_by, *(peer.pods if has_pods else ()))]
 
     workloads = [w for scope in scopes_of(evidence) for w in scope.workloads if w is w.peers[0]]
-    given.select(obj for workload in workloads for obj in objects(workload))
+    known = [obj for workload in workloads for obj in objects(workload)]
+    known += (_changed_object(evidence, change.target) for change in selected_changes(given, evidence))
+    given.select(known)
     return [workload for workload in workloads if any(map(given.selects, objects(workload)))]
+
+
+def selected_changes(given: Input, evidence: Evidence) -> list[UnfinishedChange]:
+    """Return the unfinished changes of the selected objects, also of a deleted StatefulSet. A namespace selects no node."""
+    return [
+        change
+        for change in unfinished_changes(evidence, given.scope or None)
+        if not (given.scope and change.target.kind == "Node")
+        if given.selects(_changed_object(evidence, change.target))
+    ]
+
+
+def _changed_object(evidence: Evidence, ref: ObjectRef) -> Obj:
+    """Return the object. The stand-in for a deleted StatefulSet has the labels of a pod that it has left."""
+    if obj := evidence.get(ref.resource, ref.namespace, ref.name):
+        return obj
+    pods = (pod for pod in evidence.list(PODS, ref.namespace) if parse_pod_name(name_of(pod))[0] == ref.name)
+    labels = next(map(labels_of, pods), {})
+    return {"kind": ref.kind, "metadata": {"name": ref.name, "namespace": ref.namespace, "labels": labels}}
 
 
 def _applications(workloads: Sequence[AuditedWorkload]) -> list[Application]:

@@ -10,7 +10,7 @@ from quorate.checks.resources import CLAIMS, DEPLOYMENTS, NODES
 from quorate.inputs.given import Input
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
-from quorate.kube.times import time_text
+from quorate.kube.times import optional_time_text, time_text
 from quorate.model.command import Command, Document, kubectl, placeholder
 from quorate.model.evidence import FORBIDDEN
 from quorate.model.finding import Finding, Observed
@@ -18,9 +18,11 @@ from quorate.model.fix import ObjectRef
 from quorate.model.not_judged import NotJudged
 from quorate.model.status.answers import DOWN, OUTCOMES
 from quorate.model.status.calls import Exec, Request
+from quorate.model.status.health import NOT_ASKED, TROUBLE, VERDICTS, Issue
+from quorate.model.status.unfinished import UnfinishedChange
 from quorate.model.wording import some
-from quorate.status.reading import Reading
-from quorate.status.workloads import TROUBLE, VERDICTS, PlacedMember, WorkloadStatus
+from quorate.status.reading import Reading, selected_changes
+from quorate.status.workloads import PlacedMember, WorkloadStatus
 
 ROLE = "quorate-status"
 OWN_QUERIES = "Write queries for it, and pass their folder with --software-dir: see docs/guides/status.md."
@@ -33,7 +35,7 @@ ADVICE = {
     "cut": "Try again: the container may have been restarting.",
 }
 """By outcome."""
-SHOWN_BY = {NODES: "Zones", CLAIMS: "Volume sizes", "configmaps": "The settings of the software"}
+SHOWN_BY = {NODES: "Zones", CLAIMS: "Volume sizes", "configmaps": "Unfinished changes and the settings of the software"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,6 +51,7 @@ class StatusReport:
     """The status of the stateful workloads that were selected.
 
     workloads   those with the worst verdict first
+    changes     the unfinished changes of these, and of other selected objects
     outdated    the error that has kept it from being refreshed
     """
 
@@ -56,14 +59,17 @@ class StatusReport:
         self.given, self.reading, self.evidence, self.outdated = given, reading, reading.evidence, outdated
         found = (WorkloadStatus(workload, self.evidence) for workload in reading.workloads)
         self.workloads = sorted(found, key=lambda w: (VERDICTS.index(w.verdict), w.ref.namespace, w.ref.name))
+        own = [change for workload in self.workloads for change in workload.changes]
+        self._other_changes = [change for change in selected_changes(given, self.evidence) if change not in own]
+        self.changes = [*dict.fromkeys(own), *self._other_changes]
 
     @property
     def exit_code(self) -> int:
-        """1 if a workload has a problem, else 2 if something that could hide one is unknown, else 0."""
+        """1 for a problem or an unfinished change, else 2 if something that could hide one is unknown, else 0."""
         verdicts = {workload.verdict for workload in self.workloads}
-        if not (self.outdated or verdicts.isdisjoint(TROUBLE)):
+        if not self.outdated and (self.changes or verdicts.intersection(TROUBLE)):
             return 1
-        return 2 if self.outdated or "unknown" in verdicts or self._unlisted else 0
+        return 2 if self.outdated or verdicts & {"unknown", NOT_ASKED} or self._unlisted else 0
 
     @property
     def not_judged(self) -> tuple[NotJudged, ...]:
@@ -81,14 +87,22 @@ class StatusReport:
         is_simulated = any(answers[-1].source == "simulation" for answers in self.evidence.answers.values())
         is_dump = not self.given.is_live and self.given.dump_paths
         origin = "In the dump: " if is_dump else "Simulated: " * (is_simulated or not self.given.is_live)
+        parts = [change.text for change in self._other_changes[:1]]
+        if self.workloads or not parts:
+            parts.append(self._summary_of_workloads)
+        return origin + "; ".join(parts)
+
+    @property
+    def _summary_of_workloads(self) -> str:
         if not self.workloads:
             scope = self.given.is_live and self.given.scope
-            return f"{origin}No stateful workloads" + (f" in namespace {scope}. Use -A for all." if scope else ".")
+            return "No stateful workloads" + (f" in namespace {scope}. Use -A for all." if scope else ".")
         if len(self.workloads) == 1:
-            return f"{origin}{self.workloads[0].ref.full_name}: {self.workloads[0].verdict}"
-        counts = ", ".join(f"{n} {verdict}" for verdict, n in Counter(w.verdict for w in self.workloads).items())
+            return f"{self.workloads[0].ref.full_name}: {self.workloads[0].verdict}"
+        counts = Counter(workload.verdict for workload in self.workloads)
+        separator = "; " if NOT_ASKED in counts else ", "
         where = f" in {self.namespaces[0]}" if len(self.namespaces) == 1 else ""
-        return f"{origin}{counts}{where}"
+        return separator.join(f"{count} {verdict}" for verdict, count in counts.items()) + where
 
     @cached_property
     def namespaces(self) -> list[str]:
@@ -110,6 +124,8 @@ class StatusReport:
         return Command(("quorate", name, ref.argument, *one.arguments(targets=False)))
 
     def next_command(self, workload: WorkloadStatus) -> Command | None:
+        if workload.issues and (change := workload.issues[0].change):
+            return change.resume
         return self.command("diagnose", workload.ref) if workload.verdict in TROUBLE else None
 
     # -- what is unknown
@@ -174,18 +190,20 @@ class StatusReport:
             reported = state and (state.role, state.version, state.writable)
             return member.name, member.is_ready, member.node, status.answer.outcome, status.in_sync, reported
 
-        return bool(self.outdated), *(
-            (w.ref, w.verdict, *(issue.title for issue in w.issues), *map(of_member, w.members)) for w in self.workloads
+        return (
+            bool(self.outdated),
+            *self.changes,
+            *(
+                (w.ref, w.verdict, *(issue.title for issue in w.issues), *map(of_member, w.members))
+                for w in self.workloads
+            ),
         )
 
     @property
     def findings(self) -> list[Finding]:
         """One for each problem."""
-        return [
-            Finding(check=issue.id, subject=w.ref, workload=w.ref, message=issue.text, proof=Observed(issue.detail))
-            for w in self.workloads
-            for issue in w.issues
-        ]
+        own = (_finding(workload.ref, issue) for workload in self.workloads for issue in workload.issues)
+        return [*own, *(_finding(change.target, Issue.of_change(change)) for change in self._other_changes)]
 
     @property
     def queries(self) -> list[tuple[Command, str]]:
@@ -209,6 +227,7 @@ class StatusReport:
             "outdated": self.outdated or None,
             "summary": self.summary,
             "workloads": [self._workload_data(workload) for workload in self.workloads],
+            "unfinishedChanges": [*map(_change_data, self.changes)],
             "unknown": unknowns,
             "notes": self.notes,
             **({} if queries is None else {"queries": queries}),
@@ -231,6 +250,21 @@ class StatusReport:
             "backup": _backup_data(workload.backup),
             "nextCommand": command and str(command),
         }
+
+
+def _finding(ref: ObjectRef, issue: Issue) -> Finding:
+    finding = Finding(check=issue.id, subject=ref, workload=ref, message=issue.text, proof=Observed(issue.detail))
+    return replace(finding, fix=issue.change.fix) if issue.change else finding
+
+
+def _change_data(change: UnfinishedChange) -> Obj:
+    return {
+        "kind": change.kind,
+        "object": change.target.data,
+        "since": optional_time_text(change.since),
+        "resume": str(change.resume),
+        "abort": str(change.abort) if change.abort else None,
+    }
 
 
 def _grant(namespace: str, refusal: str) -> tuple[Command, ...]:

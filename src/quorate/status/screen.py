@@ -6,6 +6,7 @@ from itertools import groupby
 from quorate.checks.backup_status import BackupStatus
 from quorate.kube.times import human_duration
 from quorate.model.status.fallbacks import SOURCES
+from quorate.model.status.health import FULL, NOT_ASKED, TROUBLE
 from quorate.model.wording import amount_text, join_words, plural, some, verb
 from quorate.report.document import (
     Block,
@@ -24,7 +25,7 @@ from quorate.report.document import (
 )
 from quorate.report.formats import Formats
 from quorate.status.report import StatusReport
-from quorate.status.workloads import FULL, TROUBLE, PlacedMember, Volume, WorkloadStatus
+from quorate.status.workloads import PlacedMember, Volume, WorkloadStatus
 
 FEW = 3
 """So many workloads are shown in detail: all if there are no more, else those with trouble. Of more, only the worst is."""
@@ -57,6 +58,7 @@ def _document(report: StatusReport, verbose: bool, *, folds: bool) -> Document:
     blocks = [
         *_banners(report),
         *(_details(report, workloads[0]) if len(workloads) == 1 else _several(report, verbose, folds)),
+        *optional("Unfinished changes", _changes(report)),
         *optional("Unknown", _unknowns(report)),
         Gap(),
         *(Paragraph(note, "dim", hang=2) for note in report.notes),
@@ -66,7 +68,8 @@ def _document(report: StatusReport, verbose: bool, *, folds: bool) -> Document:
         blocks += optional("Queries that were sent", queries)
     if len(workloads) > FEW and (verbose or workloads[0].verdict in TROUBLE) and not folds:
         blocks += (Gap(), Paragraph(report.summary, "strong"))  # the first line has scrolled away
-    return Document(report.summary, blocks, workloads[0].verdict if workloads else "")
+    worst = workloads[0].verdict if workloads else ""
+    return Document(report.summary, blocks, "degraded" if report.changes and worst not in TROUBLE else worst)
 
 
 def _banners(report: StatusReport) -> Iterator[Block]:
@@ -105,7 +108,7 @@ def _counted(report: StatusReport, workloads: Sequence[WorkloadStatus]) -> Itera
             yield Paragraph((label, f" ({len(names)}): {some(names, 2)}"), hang=2)
 
     for verdict, same in groupby(workloads, key=lambda workload: workload.verdict):
-        if verdict != "unknown":  # they have their own section
+        if verdict not in ("unknown", NOT_ASKED):  # they have their own section
             yield from line(status(verdict), same)
     yield from line(Span("cannot lose a member", "warning"), filter(_is_at_risk, workloads))
     yield from line(Span("no recent backup", "warning"), (w for w in workloads if w.backup and w.backup.state in LATE))
@@ -131,7 +134,7 @@ def _details(report: StatusReport, workload: WorkloadStatus) -> Iterator[Block]:
     yield from (Paragraph(line, hang=2) for line in _facts(workload))
     yield Gap()
     yield _table([_member(workload, member) for member in workload.members])
-    if command := report.next_command(workload):
+    if (command := report.next_command(workload)) and not workload.issues[0].change:  # that has its own section
         yield Gap()
         yield from code([command], indent=0)
 
@@ -231,6 +234,13 @@ def _volume(volumes: Sequence[Volume], with_size: bool = False) -> Text:
 def _backup(backup: BackupStatus) -> Span:
     text = backup.state if backup.age is None else f"{human_duration(backup.age)} ago"
     return Span(f"{text}, stale" if backup.state == "stale" else text, "warning" if backup.state in LATE else "")
+
+
+def _changes(report: StatusReport) -> Iterator[Block]:
+    for change in report.changes:
+        age = f", begun {human_duration(max(0, report.evidence.now - change.since))} ago" if change.since else ""
+        title = f"{change.kind} of {change.target.full_name}{age}"
+        yield Item(title, [Paragraph(f"{change.fix.title}:"), *code([change.resume])])
 
 
 def _unknowns(report: StatusReport) -> Iterator[Block]:

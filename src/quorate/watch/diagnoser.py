@@ -15,6 +15,7 @@ from quorate.kube.names import LEASES
 from quorate.kube.objects import name_of
 from quorate.model.events import about_of
 from quorate.model.status.answers import Answers
+from quorate.model.status.health import NO_PROBLEM
 from quorate.model.workload import RESOURCES
 from quorate.sources.cluster.client import MAX_REQUESTS, ClusterClient, Lines
 from quorate.sources.cluster.connection import ClusterError, RequestError
@@ -33,7 +34,9 @@ AT_ONCE, HEALTHY_AT_ONCE = 10, 25
 
 def is_unhealthy(workload: Workload) -> bool:
     volumes = (volume for member in workload.members for volume in member.volumes)
-    return workload.state not in ("healthy", "unknown", "stopped") or any(volume.phase != "Bound" for volume in volumes)
+    return workload.state not in (*NO_PROBLEM, "unknown", "stopped") or any(
+        volume.phase != "Bound" for volume in volumes
+    )
 
 
 def target_of(workload: Workload) -> Target | None:
@@ -249,9 +252,9 @@ class Diagnoser:
         self._for_healthy.narrow = self._narrow(batch)
         results = self._results(batch, self._for_healthy)
         for workload, diagnosis in results:
-            if diagnosis.verdict == "healthy":
+            if diagnosis.is_ok:
                 self._on_result(workload.id, diagnosis)
-        if others := [workload for workload, diagnosis in results if diagnosis.verdict != "healthy"]:
+        if others := [workload for workload, diagnosis in results if not diagnosis.is_ok]:
             self._diagnose_unhealthy(others)
 
     def _diagnose_unhealthy(self, batch: Sequence[Workload]) -> None:

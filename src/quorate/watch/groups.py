@@ -24,6 +24,7 @@ from quorate.kube.pod import condition, container_statuses, is_finished, is_read
 from quorate.kube.stateful_sets import ordinals, partition_of
 from quorate.model.application import Application
 from quorate.model.events import deleted_at
+from quorate.model.parts import stand_in
 from quorate.model.pod_owner import ordinal_of, owner_of, parts_of, workload_id
 from quorate.model.replication import members_needed
 from quorate.model.workload import RESOURCES, claims_of
@@ -123,6 +124,11 @@ def group_of(objects: Indexer, id: str, owner: Obj | None, gone: Gone, now: Inst
     names = (f"{name}-{ordinal}" for ordinal in range(start, start + min(wanted, len(pods) + 100)))
     surplus = sum(is_ready(pod) and not start <= _ordinal(pod) < start + wanted for pod in pods)
     return Group(kind, namespace, name, owner, wanted, pods, tuple(n for n in names if n not in present), surplus)
+
+
+def deleted_set(objects: Indexer, id: str) -> Obj:
+    """Return a stand-in for a StatefulSet that a resize has deleted, with as many replicas as it has left pods."""
+    return stand_in(*parts_of(id), len(objects.indexed("pods", INDEX, id)))
 
 
 def _ordinal(pod: Obj) -> int:

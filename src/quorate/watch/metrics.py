@@ -1,11 +1,12 @@
 """The /metrics of `quorate watch`: what Quorate's rules and dashboards need, under kube-state-metrics' names and its own."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.monitoring.metrics import ChangeMetrics, Exposition, ends_attaching, family_text
 from quorate.sources.cluster.reflector import Reflector, kind_of
+from quorate.watch.state import Workload
 
 
 class ClusterMetrics:
@@ -22,6 +23,18 @@ class ClusterMetrics:
         now = self._now()
         text = reflector.read(lambda objects: self._exposition.render(objects, now) + self._changes.render())
         return text + _reflector_metrics(reflector)
+
+
+def health_metrics(workloads: Iterable[Workload]) -> bytes:
+    """Return the verdict on each workload, in Prometheus' text format."""
+    samples = [
+        ((("namespace", w.namespace), ("kind", w.kind), ("workload", w.name), ("verdict", w.health)), 1)
+        for w in workloads
+        if w.health
+    ]
+    return family_text(
+        "quorate_workload_health", "1 for the verdict on a workload, as quorate status gives it.", samples
+    )
 
 
 def _reflector_metrics(reflector: Reflector) -> bytes:

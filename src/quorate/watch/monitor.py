@@ -22,11 +22,13 @@ from quorate.model.events import created_at, deleted_at
 from quorate.model.parts import Part, parts_in
 from quorate.model.pod_owner import parts_of, workload_id
 from quorate.model.status.answers import Answers
+from quorate.model.status.unfinished import UnfinishedChange
 from quorate.model.workload import RESOURCES as OWNERS
 from quorate.monitoring.group_metrics import GroupMeasurement
 from quorate.monitoring.slo.objective import DEFAULT_PERIOD, LONGEST, Objective
 from quorate.watch import backup_jobs, groups
 from quorate.watch.backup_jobs import CRON_JOBS
+from quorate.watch.changes import ChangeRecords
 from quorate.watch.groups import DEPLOYMENTS, SETS, Group, node_of, workloads_of_pod
 from quorate.watch.node_failures import BY_ZONE, zones_of
 from quorate.watch.replication import GroupTracker, Poll
@@ -108,6 +110,8 @@ class Monitor:
         self._trackers: dict[str, Tracker] = {}
         self.config_maps: dict[str, tuple[Obj, ...]] = {}
         self._due: dict[str, Instant] = {}
+        self._records = ChangeRecords()
+        self._stalled: set[UnfinishedChange] = set()
         self._failing_backups: dict[str, Workload] = {}
         self._budgets: dict[str, SelectorIndex] = {}
         self._parts: dict[str, dict[str, Part]] = {}
@@ -128,6 +132,9 @@ class Monitor:
                 self._apply(resource, self.objects.get(resource, namespace, name), new, since, now)
             except Exception as error:
                 self.failures |= {label: repr(error)} if new is not None else {}
+        if (stalled := self._records.stalled(now)) != self._stalled:
+            self._stalled = stalled
+            self._due |= dict.fromkeys(self._trackers, 0)
         for id in sorted(step.touched | {id for id, due in self._due.items() if due <= now}):
             self.failures.pop(id, None)
             try:
@@ -176,6 +183,10 @@ class Monitor:
         """Return those that diagnoses should use. Thread-safe."""
         return {pod: own for answers in self._evidence.copy().values() for pod, own in answers.items()}
 
+    def workloads(self) -> list[Workload]:
+        """Return the workloads as they were last reported. Thread-safe."""
+        return [shown for tracker in self._trackers.copy().values() if (shown := tracker.shown)]
+
     def owners(self) -> list[Obj]:
         """Return what `selects` is asked about: one object for each workload."""
         return [tracker.subject for tracker in self._trackers.values() if tracker.subject]
@@ -196,6 +207,8 @@ class Monitor:
         if resource == "pods" and not is_same:
             self._on_pod(old, new, since, now)
         elif not is_same:
+            if resource in ("configmaps", "nodes") and self._records.update(old, new, now):
+                self._due |= dict.fromkeys(self._trackers, 0)
             if resource in (SETS, "services") and _declared(old) != _declared(new):
                 self._discover_again(key_of(new or old or {})[0])
             self._step.touched.update(self._concerned(resource, old, new, now))
@@ -216,6 +229,7 @@ class Monitor:
             if (new is None or is_terminating(new)) and old is not None and not is_terminating(old):
                 if self._is_drained(pod):
                     tracker.service.plan(f"{pod['spec']['nodeName']} is being drained", now)
+                    self._records.note_eviction(now)
             elif ready and not was_ready and (kind := self._change_of(id)):
                 if name_of(pod) not in tracker.restarted:  # A crash and recovery is not progress.
                     tracker.service.plan(f"quorate {kind} in progress", now)
@@ -322,6 +336,8 @@ class Monitor:
         owner = self.objects.get(OWNERS[kind], namespace, name) if kind in OWNERS else None
         if owner is not None or self._change_of(tracker.id) != "resize":  # A resize briefly deletes it.
             tracker.owner = owner
+        elif tracker.owner is None:  # It was gone before the watcher started.
+            tracker.owner = groups.deleted_set(self.objects, tracker.id)
         if owner is not None:
             tracker.part = self._part(tracker.id)
         tracker.gone = {name: gone for name, gone in tracker.gone.items() if now - gone[1] < groups.REMEMBERED}
@@ -361,7 +377,7 @@ class Monitor:
         if all_serving and not self._change_of(id):
             service.planned, service.planned_until = "", 0
         tracker.subject = group.subject or tracker.subject
-        self._show(tracker, tracker.workload(self.objects, group, self._budget_of(group), now), now)
+        self._show(tracker, tracker.workload(self.objects, group, self._budget_of(group), self._records, now), now)
         self._note_group(id, tracker.replicated if tracker.shown and tracker.shown.replication else None)
         if (due := tracker.requeue_at(now)) is not None:
             self._due[id] = due

@@ -19,6 +19,7 @@ from quorate.model.fix import Fix, ObjectRef
 from quorate.model.status.answers import Answer, Answers
 from quorate.model.status.fallbacks import SOURCES
 from quorate.model.status.group import TITLES, GroupStatus, MemberStatus, Problem, ProblemId
+from quorate.model.status.health import lacks_members
 from quorate.model.wording import join_words
 from quorate.monitoring.group_metrics import GroupMeasurement
 from quorate.sources.members import seconds_behind
@@ -249,6 +250,17 @@ class GroupTracker:
     @property
     def is_shown(self) -> bool:
         return self._poll.is_queried or bool(self.status.sources or self._streaks)
+
+    @property
+    def lacks_members(self) -> bool:
+        """Whether too few members serve, by their last answers and the present readiness of their pods."""
+        return lacks_members(self.status, {member.name for member in self.status.members} - self._ready)
+
+    @property
+    def doubts(self) -> tuple[str, ...]:
+        """Why answers that are due are missing, such as that the last ones are too old."""
+        is_overdue = any(member.answer.outcome == "not-asked" for member in self.status.members)
+        return self.status.unknowns if self._poll.is_queried and is_overdue else ()
 
     def _problems(self) -> list[tuple[str, str]]:
         """Return (title, text). That a pod which is not ready does not answer is no news."""

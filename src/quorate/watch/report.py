@@ -8,6 +8,7 @@ from quorate.kube.times import optional_time_text, time_text
 from quorate.model.finding import Finding
 from quorate.model.fix import ObjectRef
 from quorate.model.pod_owner import parts_of
+from quorate.model.status.health import NOT_ASKED
 from quorate.model.wording import plural, some
 from quorate.report.document import Document, plain
 from quorate.report.formats import Formats
@@ -39,9 +40,13 @@ def summary(cluster: Cluster, workloads: Sequence[Workload]) -> str:
         text = f"{title(found[0])}." + (f" {plural(len(found) - 1, 'more incident')}." if found[1:] else "")
     elif unknown := [workload.ref.full_name for workload in workloads if workload.state == "unknown"]:
         text = f"The status of {some(unknown)} is unknown."
+    elif [workload.state for workload in workloads] == [NOT_ASKED]:
+        text = f"{workloads[0].ref.full_name} is {NOT_ASKED}."
     elif workloads:
         subject = f"{len(workloads)} stateful workloads" if workloads[1:] else workloads[0].ref.full_name
         text = f"No problems with {subject}."
+        if unasked := [workload.ref.full_name for workload in workloads if workload.state == NOT_ASKED]:
+            text += f" {NOT_ASKED.capitalize()}: {some(unasked)}."
     elif cluster.namespace:
         text = f"No stateful workloads in namespace {cluster.namespace}. Use -A for all namespaces."
     else:
@@ -154,6 +159,7 @@ def _workload_data(workload: Workload) -> Obj:
     }
     return {
         **readiness_data(workload),
+        "health": workload.health,
         "software": workload.software,
         "since": optional_time_text(workload.since),
         "plannedChange": workload.planned,

@@ -13,13 +13,14 @@ from quorate.model.finding import Finding
 from quorate.model.fix import ObjectRef
 from quorate.model.kubectl import commands_for
 from quorate.model.status.answers import Source
+from quorate.model.status.health import NoProblem, Verdict
 from quorate.model.wording import amount_text, some
 from quorate.monitoring.slo.objective import Needs
 
-State = Literal["down", "problem", "degraded", "unknown", "changing", "healthy", "stopped"]
+State = Literal["down", "problem", "degraded", "unknown", "changing", NoProblem, "stopped"]
 """The worst first. down: too few pods are ready, or its group is split or refuses writes. problem: it is available, but the
 diagnosis has found a cause or an alert fires. degraded: a pod is missing or its members report a problem. unknown: its pods are
-ready, but queries fail. changing: it starts, scales up or is updated. stopped: scaled to 0."""
+ready, but queries fail. changing: it starts, scales up or is updated. stopped: scaled to 0. The others are its `Health`."""
 MemberState = Literal["ready", "not-ready", "pending", "terminating", "missing"]
 AlertSeverity = Literal["critical", "warning", "info"]
 """critical: a page; the others: a ticket."""
@@ -173,6 +174,7 @@ class Workload:
     needed      the number of ready pods that it needs to be available
     since       when it last became or ceased to be healthy, or down; None if that was before the watcher started
     planned     the planned change in progress, e.g. "node-2 is being drained"; "" if there is none
+    health      the verdict of this moment, as `status` gives it; None without members. `state` adds what only time shows
     """
 
     id: str
@@ -195,6 +197,7 @@ class Workload:
     alerts: tuple[Alert, ...] = ()
     node_failure: NodeFailure | None = None
     replication: Replication | None = None
+    health: Verdict | None = None
 
     @property
     def ref(self) -> ObjectRef:

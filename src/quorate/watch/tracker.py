@@ -15,7 +15,7 @@ from quorate.kube.stateful_sets import claim_name, ordinals, template_names
 from quorate.kube.times import human_duration
 from quorate.model.command import Command, KubeconfigOptions, quorate
 from quorate.model.events import created_at
-from quorate.model.evidence import FORBIDDEN
+from quorate.model.evidence import FORBIDDEN, Evidence
 from quorate.model.external_owners import managed_fields_of
 from quorate.model.finding import Finding
 from quorate.model.fix import Fix, ObjectRef
@@ -23,12 +23,15 @@ from quorate.model.kubectl import commands_for
 from quorate.model.parts import Part, part_alone, stand_in
 from quorate.model.pod_owner import parts_of
 from quorate.model.status.answers import OUTCOMES
+from quorate.model.status.health import NO_PROBLEM, NOT_ASKED, Health, Issue, partition_issues
+from quorate.model.status.unfinished import CHANGE_UNFINISHED, UnfinishedChange
 from quorate.model.wording import some
 from quorate.model.workload import STOPPED, claims_of
 from quorate.monitoring.routing import NEVER_SILENCED
 from quorate.monitoring.slo.objective import Availability, Objective, windows
 from quorate.sources.silences import SetKey, tail_after_restarts
 from quorate.watch import replication
+from quorate.watch.changes import ChangeRecords, finding_of
 from quorate.watch.groups import Group, members_of, needs_of, revisions_of
 from quorate.watch.node_failures import Displaced, displaced, explanation
 from quorate.watch.replication import GroupTracker
@@ -178,7 +181,7 @@ class PlannedSilences:
             if workload.kind != "StatefulSet" or (workload.state == "down" and (workload.wanted >= 3 or is_paged)):
                 continue
             tail = tail_after_restarts(workload.wanted)
-            is_healthy = workload.state in ("healthy", "unknown")
+            is_healthy = workload.state in (*NO_PROBLEM, "unknown")
             is_burning = any(a.name == BURN and a.silenced and a.severity == "critical" for a in workload.alerts)
             if workload.planned or (is_healthy and is_burning):
                 found[key], until[key] = workload.planned or AFTERWARDS, now + (tail or LAG)
@@ -198,7 +201,7 @@ def problem_of(diagnosis: Diagnosis, context: str, since: Instant | None = None)
 
     The last step of its fix shows the full diagnosis. Each step names the context, as the user's current one may differ.
     """
-    if diagnosis.verdict in ("healthy", "progressing"):
+    if not diagnosis.exit_code:
         return None
     (found, *_), options = as_findings(diagnosis), KubeconfigOptions(context)
     again = quorate("diagnose", found.subject.label.lower(), n=diagnosis.namespace)
@@ -287,6 +290,9 @@ class Tracker:
     def take(self, diagnosis: Diagnosis) -> None:
         if self.service.short_since is None and diagnosis.at < (self.service.changed_at or 0):
             return  # It has recovered while it was diagnosed.
+        if diagnosis.first is not None and diagnosis.first.cause == CHANGE_UNFINISHED:
+            self.problem = None  # `ChangeRecords` knows whether the change still makes progress.
+            return
         same = self.problem is not None and self.problem.check == (diagnosis.first.cause if diagnosis.first else "")
         problem = problem_of(diagnosis, self.context, self.service.short_since)
         suspected, self._suspected = self._suspected, problem.check if problem is not None else None
@@ -298,7 +304,7 @@ class Tracker:
         self.problem, self.is_progressing = problem, diagnosis.verdict == "progressing"
         self._is_from_answers = bool(self.replicated and self.replicated.evidence)
         reach = diagnosis.blast_radius
-        if diagnosis.verdict == "healthy" and diagnosis.kind == "StatefulSet" and 0 < reach.ready < reach.desired:
+        if diagnosis.is_ok and diagnosis.kind == "StatefulSet" and 0 < reach.ready < reach.desired:
             self.service.accept_standbys(reach.desired - reach.ready, reach.ready)
 
     def _is_between_steps(self) -> bool:
@@ -308,7 +314,9 @@ class Tracker:
             return False
         return bool(shown.planned) or any(member.state == "missing" for member in shown.members)
 
-    def workload(self, objects: Indexer, group: Group, budget: DisruptionBudget | None, now: Instant) -> Workload:
+    def workload(
+        self, objects: Indexer, group: Group, budget: DisruptionBudget | None, records: ChangeRecords, now: Instant
+    ) -> Workload:
         service, members = self.service, members_of(objects, group)
         replicated = self.replicated if self.replicated and self.replicated.is_shown and group.wanted else None
         if replicated:
@@ -354,10 +362,27 @@ class Tracker:
             # A diagnosis has a fix, but without the answers it only knows why a pod is not ready.
             is_informed = self._is_from_answers or (group.ready < group.wanted and not shown.outage)
             shown = shown if is_informed and self.problem and self.problem.check else replace(shown, problem=reported)
-        state = self._state(shown)
-        self._was_healthy |= state == "healthy"
+        changes = records.concerning(group)
+        stalled = next((c for c in changes if c in records.stalled(now)), None)
+        if stalled and not planned and not (shown.problem and shown.problem.check):
+            shown = replace(shown, problem=finding_of(stalled, shown.ref, self.context))
+        health = self._health(Evidence(objects, now), group, replicated, changes)
+        shown = replace(shown, health=health.verdict if group.wanted else "stopped")
+        state = self._state(shown, health)
+        self._was_healthy |= state in NO_PROBLEM
         self._displaced = displaced(objects, shown, self._displaced, service.standbys, now)
         return replace(shown, state=state, node_failure=explanation(self._displaced, shown, state == "down"))
+
+    def _health(
+        self, evidence: Evidence, group: Group, replicated: GroupTracker | None, changes: Iterable[UnfinishedChange]
+    ) -> Health:
+        application = self._part_of(group).application
+        observed = (*map(Issue.of_change, changes), *partition_issues(evidence, application))
+        if self.service.short_since is not None:
+            observed = (Issue("not-ready", (), f"{group.ready} of {group.wanted} pods are ready"), *observed)
+        if replicated:
+            return Health(application, replicated.status, observed, replicated.doubts, replicated.lacks_members)
+        return Health(application, None, observed, lacks_members=group.ready < max(1, self.service.needed))
 
     def _scaled_to_zero(self, objects: Indexer, group: Group) -> Iterator[Condition]:
         """A workload that has never run has no PVCs either, and nobody misses it."""
@@ -389,6 +414,7 @@ class Tracker:
         return replace(
             shown,
             state=state,
+            health="unknown",
             problem=Finding(subject=ObjectRef(*parts_of(self.id)), message=summary, since=since),
             alerts=alerts,
         )
@@ -408,20 +434,21 @@ class Tracker:
             return now + RESYNC
         return now + SLOW_RESYNC if service.outages.last_end else None
 
-    def _state(self, shown: Workload) -> State:
+    def _state(self, shown: Workload, health: Health) -> State:
         if self.service.down_since is not None:
             return "down"
         # A burn alert outlasts its outage by hours; that alone is no reason to act.
         alerts = (alert for alert in shown.alerts if alert.name not in (BURN, replication.UNKNOWN))
         is_alerted = any(not alert.silenced and alert.severity != "info" for alert in alerts)
-        if is_alerted or (self.problem is not None and self.problem.check):
+        is_stalled = shown.problem is not None and shown.problem.check == CHANGE_UNFINISHED
+        if is_alerted or is_stalled or (self.problem is not None and self.problem.check):
             return "problem"
         if not shown.wanted:
             return "stopped"
         if shown.planned or self.is_progressing or self.service.counted < shown.wanted:
             return "changing"
         if self.service.short_since is None and shown.problem is None:
-            return "unknown" if shown.replication and shown.replication.unknowns else "healthy"
+            return "changing" if any(issue.change for issue in health.issues) else health.verdict_of_ready_part
         is_updated = shown.revisions.current != shown.revisions.update
         return "changing" if is_updated and self.problem is None else "degraded"
 
@@ -464,7 +491,7 @@ def entries_between(old: Workload | None, new: Workload, now: Instant) -> Iterat
     old_cause = old.problem.check if old and old.problem else ""
     if new.problem is not None and cause and cause != old_cause:
         yield entry("problem", titled(new.problem))
-    if old is not None and old.state in ("down", "problem", "degraded") and new.state in ("healthy", "unknown"):
+    if old is not None and old.state in ("down", "problem", "degraded") and new.state in (*NO_PROBLEM, "unknown"):
         yield entry(
             "recovered", f"{'healthy again: ' * (new.state == 'healthy')}{new.ready} of {new.wanted} pods are ready"
         )
@@ -504,7 +531,7 @@ def _roles(old: Workload | None, new: Workload) -> Iterator[str]:
         listed = some([f"{pod} {role.text(group.unit)}" for pod, role in roles.items()], MAX_ROLES, "; ")
         yield listed + ("" if group.sources == ("members",) else f" (according to {group.origin})")
     known = old.replication.unknowns if old and old.replication else ()
-    if new.state == "unknown":
+    if new.state in ("unknown", NOT_ASKED):
         yield from (text for text in group.unknowns if text not in known and OUTCOMES["not-asked"] not in text)
 
 

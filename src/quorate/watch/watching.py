@@ -35,7 +35,7 @@ from quorate.watch import monitor, polling
 from quorate.watch.diagnoser import CachedClient, Diagnoser
 from quorate.watch.groups import DEPLOYMENTS, SETS
 from quorate.watch.history import History, HistoryError, LiveOverview, StateWriter
-from quorate.watch.metrics import ClusterMetrics
+from quorate.watch.metrics import ClusterMetrics, health_metrics
 from quorate.watch.monitor import Change, Monitor, Step
 from quorate.watch.polling import Poller, PollOptions
 from quorate.watch.service import Outage, ready_changed_at
@@ -297,7 +297,8 @@ class Watcher:
         """Return Prometheus' text format. Thread-safe. Raises ClusterError: old values must not pass for current."""
         if problem := self.problem():
             raise ClusterError(problem)
-        return self._metrics.render(self.reflector) + group_metrics(self.monitor.measurements.copy().values())
+        groups = group_metrics(self.monitor.measurements.copy().values())
+        return self._metrics.render(self.reflector) + groups + health_metrics(self.monitor.workloads())
 
     def absence(self) -> str:
         """Return a sentence if the watched namespace does not exist; "" if it does, or may."""

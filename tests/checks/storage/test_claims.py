@@ -50,7 +50,12 @@ def test_sizes_may_differ_while_they_are_changed_and_an_operator_gets_no_command
     objects.the("StatefulSet")["metadata"]["ownerReferences"] = OPERATOR
     (finding,) = objects.findings()
     assert finding.severity == "note" and not commands(finding)
-    meta = {"name": "quorate-change-db", "namespace": "prod", "uid": "record"}
+    meta = {
+        "name": "quorate-change-db",
+        "namespace": "prod",
+        "uid": "record",
+        "labels": {"quorate.dev/change": "resize"},
+    }
     objects.append({"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta})
     assert not objects.findings()
 

@@ -161,7 +161,7 @@ def test_the_service_whose_endpoints_an_operator_writes_stays(cluster: ScenarioC
     cluster.create("services", "v1", "Service", "primary", {"ports": [{"port": 5432}]})
     cluster.run(10 * MINUTE)
     diagnosis = diagnose(cluster.evidence(), cluster.get(STS, "db"))
-    assert diagnosis.verdict == "healthy" and not diagnosis.findings
+    assert diagnosis.is_ok and not diagnosis.findings
 
 
 def test_no_node_is_uncordoned_that_has_failed_since(cluster: ScenarioCluster) -> None:

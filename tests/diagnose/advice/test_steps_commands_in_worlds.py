@@ -145,7 +145,7 @@ def _follow_advice(cluster: ScenarioCluster, target: str, tmp_path: Path) -> Non
         after = server.do(lambda: _answer(cluster, target))
     finally:
         server.stop()
-    assert after.verdict == "healthy", (after.headline, shell_lines(advised.steps))
+    assert after.is_ok, (after.headline, shell_lines(advised.steps))
 
 
 def _answer(cluster: ScenarioCluster, target: str) -> Diagnosis:

@@ -40,7 +40,7 @@ def test_a_recorded_problem_is_found_although_all_pods_are_ready(name):
     assert not found.unexamined
     if not problems:  # a manifest of the lab may have a mistake of its own
         assert found.findings == diagnose(replace(evidence, answers={}), application.workloads[0].obj).findings
-    assert not problems or found.verdict != "healthy"
+    assert not problems or not found.is_ok
     given = {item.message for finding in found.findings for item in finding.evidence_for}
     has_all_pods = len(application.pods) == len(application.members)
     assert {p.text for p in problems if has_all_pods or p.id != "member-down"} <= given
@@ -82,8 +82,8 @@ def test_healthy_says_whether_the_members_were_asked():
     found = [diagnosed(world, given) for given in (None, {}, forbidden)]
     assert [(one.verdict, one.members) for one in found] == [
         ("healthy", "3 of 3 simulated members answered"),
-        ("healthy", "the members were not asked"),
-        ("healthy", "0 of 3 members answered; etcd-0, etcd-1, etcd-2: may not be queried: no role"),
+        ("ready, members not asked", "the members were not asked"),
+        ("ready, members not asked", "0 of 3 members answered; etcd-0, etcd-1, etcd-2: may not be queried: no role"),
     ]
 
 

@@ -17,6 +17,7 @@ from quorate.diagnose.report.fixing import FixPrinter, fix_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.model.fix import Delete
+from quorate.model.status.health import NO_PROBLEM
 from quorate.simulator.world import World
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
@@ -157,7 +158,8 @@ def test_the_workload_is_healthy_afterwards(cluster: ScenarioCluster, case: FixC
     target = case.fault(cluster)
     result = repair(cluster, target)
     assert result.state == "fixed", (result.message, result.headline)
-    assert (result.cause, result.fix and result.fix.remedy, result.after) == (case.cause, case.remedy, "healthy")
+    assert (result.cause, result.fix and result.fix.remedy) == (case.cause, case.remedy)
+    assert result.after in NO_PROBLEM
     assert verbs(result) == case.verbs
     assert result.exit_code == 0 and not result.left
 
@@ -589,7 +591,7 @@ def test_a_problem_that_stays(cluster: ScenarioCluster) -> None:
     cluster.run(3 * MINUTE)
     result = repair(cluster, f"sts/{name}", "delete-pod", pod=f"{name}-2", within=30 * SECOND)
     assert result.state == "done" and result.exit_code == 1
-    assert result.after != "healthy" and result.headline
+    assert result.after not in NO_PROBLEM and result.headline
 
 
 def test_nothing_is_wrong(cluster: ScenarioCluster) -> None:

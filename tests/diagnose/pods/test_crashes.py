@@ -20,4 +20,4 @@ def test_pods_that_updates_and_rollbacks_replace_do_not_fail() -> None:
     case = Case(cluster.evidence(), cluster.get(STS, name))
     assert sum(e.count for e in case.events if f"Delete Pod {name}-2" in e.message) == 4
     assert find_churn(case) is None
-    assert diagnose(cluster.evidence(), case.obj).verdict == "healthy"
+    assert diagnose(cluster.evidence(), case.obj).is_ok

@@ -81,7 +81,7 @@ def test_it_has_no_secret_and_is_private(saved):
 
 def test_members_are_asked_only_by_the_command_line_and_not_with_no_exec(cluster, capsys):
     code, output = run(capsys, "diagnose", "sts/redis", "--no-exec", "--kubeconfig", cluster.kubeconfig)
-    assert code == 0 and "the members were not asked" in output.out
+    assert code == 0 and "ready, members not asked" in output.out
     assert not quorate.diagnose("sts/redis", kubeconfig=cluster.kubeconfig).findings
 
 

@@ -47,13 +47,14 @@ from quorate.kube.selectors import (
     node_selector_matches,
     required_affinity,
 )
-from quorate.kube.stateful_sets import RECORD_PREFIX, claim_name
+from quorate.kube.stateful_sets import claim_name
 from quorate.kube.taints import untolerated
 from quorate.kube.times import human_duration
 from quorate.model.command import describe, get
 from quorate.model.finding import NOT_SIMULATED, Finding, Observed, Simulated, refuted, undecided
 from quorate.model.fix import Fix, new_object
 from quorate.model.measurements import VolumeStats
+from quorate.model.status.unfinished import change_of_set
 from quorate.model.wording import join_words, plural
 from quorate.simulator.nodes.csi.driver import DRIVER
 from quorate.simulator.scheduler.framework import TOO_MANY_VOLUMES
@@ -372,7 +373,7 @@ def template_differs_from_claims(scope: Scope) -> Iterator[Finding]:
     is replaced, gets what the template says.
     """
     for workload in scope.stateful_sets:
-        if scope.get("configmaps", RECORD_PREFIX + workload.name) is not None:
+        if change_of_set(scope.evidence, workload.namespace, workload.name) is not None:
             continue
         templates = [s for s in claim_sources(workload) if s.is_template]
         yield from (finding for s in templates if (finding := _other_class(workload, s)))

@@ -11,7 +11,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.causes import Cause
 from quorate.diagnose.hypothesis import Assessment, Depth, Hypothesis, Severity, Strength
 from quorate.diagnose.logs.problems import logged_problems
-from quorate.diagnose.members import group_of, members_away, problems_of
+from quorate.diagnose.members import group_of, may_be_only_late, members_away, problems_of
 from quorate.kube import go_yaml
 from quorate.kube.objects import name_of
 from quorate.model.command import quorate
@@ -50,6 +50,8 @@ def _detect(id: ProblemId, entry: Entry, case: Case) -> Hypothesis | None:
     problems = [problem for problem in problems_of(case) if problem.id == id]
     if not problems or (group := group_of(case)) is None:
         return None
+    if id == "member-unresponsive" and may_be_only_late(case, group):
+        return None  # It stays a symptom, so the verdict is "unknown".
     detail = "; ".join(filter(None, (problem.detail for problem in problems[:2])))
     entry = entry.for_reason(detail)
     pods = [*dict.fromkeys(pod for problem in problems for pod in problem.pods)]

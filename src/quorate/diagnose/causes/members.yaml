@@ -109,7 +109,7 @@ member-unresponsive:
     quorate status shows that the others accept writes
   risk: it may be busy with a recovery, which a restart begins again; what is only in its memory is lost
   follows: member
-  proves: false # a busy node can also make one query late
+  proves: false # a busy node can also make two queries late
 member-missing:
   cause: scaled-below-members
   title: The group lists a member that has no pod

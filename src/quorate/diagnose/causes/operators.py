@@ -20,7 +20,7 @@ from quorate.diagnose.kind_names import custom_resource
 from quorate.diagnose.logs.messages import operator_error
 from quorate.diagnose.logs.problems import logged_problems
 from quorate.diagnose.network.calls import pods_behind
-from quorate.diagnose.unfinished_change import unfinished_change
+from quorate.diagnose.unfinished_change import any_unfinished_change
 from quorate.diagnose.workload import REVISION_RESOURCES
 from quorate.kube.api_resources import resource_of
 from quorate.kube.clock import MINUTE
@@ -294,23 +294,25 @@ def _suffers(case: Case, experiment: Experiment) -> bool:
     )
 
 
-@cause("A rollout or resize by Quorate is unfinished", "rollout", needs=("configmaps",))
+@cause("A change by Quorate is unfinished", "upkeep", needs=("configmaps", "nodes"))
 def change_unfinished(case: Case) -> Hypothesis | None:
-    """`quorate resize` or `quorate rollout` still runs, waits, or was interrupted."""
-    if (change := unfinished_change(case)) is None:
+    """A rollout, resize, drain or live rehearsal by Quorate still runs, waits, or was interrupted."""
+    if (change := any_unfinished_change(case)) is None:
         return None
-    do, step = f"If nobody runs it any more, abort it ({change.go_back}) or resume it", change.go_on
-    if case.unhealthy_pods:
-        do, step = (f"If nobody runs it any more, resume it ({change.go_on}) or abort it", change.go_back)
+    target = change.target
+    advice = change.fix
+    sentence = change.text + (f", begun {case.age(change.since)} ago" if change.since is not None else "")
+    if case.unhealthy_pods and change.kind == "rollout" and change.abort:
+        advice = Fix(f"If it no longer runs, resume it ({change.resume}) or abort it", (change.abort,))
     if change.kind == "rollout" and case.strategy == "OnDelete" and case.outdated:
-        pause = command("quorate", "rollout", "pause", change.label.lower(), n=case.namespace)
-        do += f". Until then lost members come back with the new template; to end that: {pause}"
-    age = f", begun {case.age(change.since)} ago" if change.since is not None else ""
-    assessment = Assessment().proves(
-        f"{change.record} records a {change.kind} that has not ended", change.record, change.since
-    )
-    sentence = f"a {change.kind} of {change.label} is under way or was interrupted{age}"
+        pause = command("quorate", "rollout", "pause", target.argument, n=case.namespace)
+        advice = replace(advice, risk=f"until then lost members come back with the new template; to end that: {pause}")
     if held := [p.name for p in case.pods if p.stage == "terminating" and HELD in finalizers_of(p.pod)]:
-        return assessment.finding(f"{sentence}, and keeps {', '.join(held)} stopped", Fix(do, (step,)))
-    # Beside a problem only notices are shown.
-    return assessment.finding(sentence, Fix(do, (step,)), severity="notice" if case.unhealthy_pods else "progress")
+        sentence += f", and keeps {', '.join(held)} stopped"
+    has_set = target.kind == "StatefulSet" and case.find(target.resource, target.name)
+    if target.kind == "StatefulSet" and not has_set and case.was_read(target.resource):
+        sentence += ". The StatefulSet does not exist, so no lost pod is replaced"
+    record = change.record.label
+    assessment = Assessment().proves(f"{record} records a {change.kind} that has not ended", record, change.since)
+    is_orphan = case.kind == "Pod" and target.kind == "StatefulSet" and not has_set
+    return assessment.finding(sentence, advice, caused_by=change.record if is_orphan else None)

@@ -64,6 +64,7 @@ from quorate.model.fix import (
 )
 from quorate.model.gate import gate
 from quorate.model.pod_state import PodState
+from quorate.model.status.unfinished import recorded_in
 from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import verb
 
@@ -124,7 +125,7 @@ def node_affinity_unmatched(case: Case, blocked: UnschedulablePods) -> Explanati
 @cause("Nodes are cordoned", "scheduling", "mechanism", needs=SCHEDULING)
 def nodes_cordoned(case: Case) -> Hypothesis | None:
     """Nodes are cordoned, and the pod fits on no other node."""
-    if case.kind == "Node" and case.spec.get("unschedulable"):
+    if case.kind == "Node" and case.spec.get("unschedulable") and not recorded_in(case.obj):
         assessment = Assessment().proves("it is marked as unschedulable", f"{case.label} spec.unschedulable")
         return assessment.finding(f"{case.name} is cordoned, so no new pod is placed there", _uncordon(case, case.obj))
     blocked = find_unschedulable(case, CORDONED)
@@ -139,6 +140,8 @@ def nodes_cordoned(case: Case) -> Hypothesis | None:
 
 def _uncordon(case: Case, *nodes: Obj) -> Fix:
     """A control plane is cordoned on purpose, unless the cluster has no other nodes."""
+    if (drain := next(filter(None, map(recorded_in, nodes)), None)) and drain.abort:
+        return Fix(f"Add a node and resume the drain ({drain.resume}), or abort it", (drain.abort,))
     workers = {name_of(n) for n in case.all_nodes if not is_control_plane(case.evidence, n)}
     usable = [name for name in map(name_of, nodes) if name in workers or not workers][:3]
     if nodes and not usable:

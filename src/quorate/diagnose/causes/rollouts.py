@@ -15,12 +15,14 @@ from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.kube.objects import containers_in, label_of, name_of
 from quorate.kube.pod import condition
+from quorate.kube.stateful_sets import RECORD_LABEL
 from quorate.kube.times import human_duration
 from quorate.model.command import Command, kubectl
 from quorate.model.events import created_at, transition_at
 from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Fix, Patch, Remedy
 from quorate.model.pod_state import PodState
+from quorate.model.status.unfinished import has_leftover_partition
 from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import plural, verb
 
@@ -138,6 +140,8 @@ def partition_forgotten(case: Case) -> Hypothesis | None:
     """A partition has kept the lower ordinals on an older revision for some time."""
     living = [p.pod for p in case.pods if p.stage != "failed"]
     found = misconfigurations.partition_forgotten(case.obj, living, case.update_hash) if case.partition else None
+    if found is None and has_leftover_partition(case.evidence, case.obj):
+        return _leftover_partition(case)
     # While pods of the newest revision fail, the partition does what it is for.
     if found is None or unfinished_change(case) or any(map(case.updated, case.unhealthy_pods)):
         return None
@@ -151,6 +155,20 @@ def partition_forgotten(case: Case) -> Hypothesis | None:
     if since is not None and case.now - since < CANARY and not case.unhealthy_pods and len(pods) < len(case.pods):
         advice = replace(advice, title=f"If this is a canary, nothing has to be done yet. {advice.title}")
         return assessment.finding(sentence, advice, severity="progress")
+    return assessment.finding(sentence, advice)
+
+
+def _leftover_partition(case: Case) -> Hypothesis:
+    field = f"{case.label} spec.updateStrategy.rollingUpdate.partition"
+    assessment = Assessment().proves(f"partition is {case.partition}, which a resize or rollout by Quorate sets", field)
+    if case.was_read("configmaps"):
+        advice = Fix(
+            "No change is recorded, so reset the partition", (Patch(case.ref, misconfigurations.NO_PARTITION),)
+        )
+    else:
+        assessment.missing("ConfigMaps were not read: one may record a change that is in progress")
+        advice = Fix("Check whether a change is in progress", (case.show("configmaps", l=RECORD_LABEL),))
+    sentence = f"{case.label} has the partition {case.partition}: upgrades succeed, but update no pod"
     return assessment.finding(sentence, advice)
 
 

@@ -28,6 +28,7 @@ from quorate.model.disruption import WITH_PODS
 from quorate.model.evidence import Evidence, collect
 from quorate.model.fix import Action, Create, Delete, Evict, ObjectRef, Patch, Wait
 from quorate.model.gate import gate
+from quorate.model.status.health import NO_PROBLEM
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
 
@@ -405,5 +406,5 @@ class FixResult:
     def exit_code(self) -> int:
         """0: healthy now. 1: a problem remains. 2: the fix was refused or failed."""
         if self.state in ("planned", "declined"):
-            return 0 if self.before in ("healthy", "progressing") else 1
+            return 0 if self.before in (*NO_PROBLEM, "progressing") else 1
         return {"needless": 0, "fixed": 0, "done": 1}.get(self.state, 2)

@@ -137,7 +137,7 @@ def select(result: DiagnosisResult, request: DiagnosisRequest, remedy: str) -> t
     ]
     if len(targets) == 1 and targets[0].kind == "Node" and remedy and diagnoses:
         return diagnoses[0], f"Node/{targets[0].name}"
-    unhealthy = [d for d in diagnoses if d.verdict not in ("healthy", "progressing")]
+    unhealthy = [d for d in diagnoses if d.exit_code]
     of_pods = [d for d in unhealthy if d.kind in (*WORKLOADS, *ALONE)]
     if len(targets) == 1 and len(of_pods) == 1 and targets[0].kind not in (*WORKLOADS, *ALONE):
         diagnoses = (of_pods[0],)  # What is wrong with a PDB is a problem of its workload, too.
@@ -273,7 +273,7 @@ def fix(
         return FixResult(before.evidence.source, "", "", "", "refused", "", message=str(error))
     ref = diagnosis.kind, diagnosis.namespace, diagnosis.name
     result = FixResult(before.evidence.source, *ref, "refused", diagnosis.verdict, headline=diagnosis.headline)
-    if not request.remedy and diagnosis.verdict in ("healthy", "progressing"):
+    if not request.remedy and not diagnosis.exit_code:
         return replace(result, state="needless", after=diagnosis.verdict)
     if diagnosis.first is not None:
         result = replace(result, cause=diagnosis.first.cause)
@@ -315,7 +315,7 @@ def _execute(
     if after is None:
         return replace(result, state="done", message="it could not be diagnosed again")
     result = replace(result, state="done", after=after.verdict, headline=after.headline)
-    if after.verdict == "healthy":
+    if after.is_ok:
         return replace(result, state="fixed")
     if after.first is not None and target.writer.now < until:
         message = f"another cause is certain now ({after.first.cause}): run the command again for it"
@@ -336,10 +336,10 @@ def _wait_until_healthy(
     while True:
         try:
             diagnoses = target.diagnose(diagnosis_request).diagnoses
-            last = next((d for d in diagnoses if d.verdict != "healthy"), diagnoses[0] if diagnoses else None)
+            last = next((d for d in diagnoses if not d.is_ok), diagnoses[0] if diagnoses else None)
         except (TargetError, RequestError):  # the server may respond again later
             last = None
-        if (last is not None and last.verdict == "healthy") or target.writer.now >= until:
+        if (last is not None and last.is_ok) or target.writer.now >= until:
             return last
         first = last.first if last is not None else None
         found = first.cause if first is not None and first.grade == "confirmed" and first.cause != cause else ""

@@ -38,6 +38,7 @@ def diagnosis(found: Diagnosis) -> Data:
     return {
         "object": found.ref.data,
         "verdict": found.verdict,
+        "health": found.health,
         "causedBy": object_data(found.caused_by),
         "headline": found.headline,
         "at": time_text(found.at),

@@ -19,6 +19,7 @@ from quorate.model.command import Command, quorate
 from quorate.model.evidence import UnreadResource
 from quorate.model.kubectl import shell_lines
 from quorate.model.not_judged import shown_name
+from quorate.model.status.health import NO_PROBLEM
 from quorate.model.unknown_fields import readable
 from quorate.model.wording import plural, some
 from quorate.report.coverage import not_judged_sections
@@ -44,7 +45,7 @@ from quorate.report.document import (
 from quorate.report.formats import Formats
 
 MORE = "The text shows no more. If something does not work, send the output of:"
-COUNTED = {"healthy": "healthy", "progressing": "in progress", "problem": "with a problem", "unknown": "unknown"}
+COUNTED = {"progressing": "in progress", "problem": "with a problem"}
 DETAILED = 3
 """Up to this many objects with problems are shown in full; of more only the first, below a table of all."""
 MAX_NAMES = 5
@@ -91,7 +92,8 @@ def incident_report(result: DiagnosisResult, view: View) -> Document:
         Paragraph(f"As of {time_text(evidence.now)}.", "dim"),
     ]
     title = f"Diagnosis of {evidence.source}" if evidence.source else "Diagnosis"
-    return Document(title, blocks, ("healthy", "problem", "unknown")[result.exit_code])
+    best = next((d.verdict for d in diagnoses if d.is_ok), "healthy")
+    return Document(title, blocks, (best, "problem", "unknown")[result.exit_code])
 
 
 def _what_to_do(result: DiagnosisResult) -> Iterator[Block]:
@@ -120,9 +122,7 @@ def overview(
     its workloads are listed after it.
     """
     one, verbose = view.one and not about, view.verbose
-    shown = [
-        d for d in diagnoses if one or verbose or about or d.findings or not (d.verdict == "healthy" or _is_unread(d))
-    ]
+    shown = [d for d in diagnoses if one or verbose or about or d.findings or not (d.is_ok or _is_unread(d))]
     problems = by_importance([d for d in shown if d.verdict in ("problem", "unknown")])
     rest = [d for d in shown if d not in problems]
     has_table = not verbose and (len(shown) > 1 or (bool(rest) and not one))
@@ -206,8 +206,15 @@ def _counted(diagnoses: Sequence[Diagnosis], adjective: str = "") -> str:
 
 
 def _counts(diagnoses: Sequence[Diagnosis]) -> Paragraph:
-    summary = ", ".join(f"{n} {COUNTED[verdict]}" for verdict, n in Counter(d.verdict for d in diagnoses).items())
+    summary = ", ".join(
+        f"{n} {COUNTED.get(verdict, verdict)}" for verdict, n in Counter(d.verdict for d in diagnoses).items()
+    )
     return Paragraph(f"{_counted(diagnoses)}: {summary}", status(diagnoses[0].verdict).style)
+
+
+def _says_more(members: str) -> bool:
+    """Whether `Diagnosis.members` adds something to the verdict."""
+    return members not in ("", NOT_ASKED)
 
 
 def _is_unread(diagnosis: Diagnosis) -> bool:
@@ -215,14 +222,17 @@ def _is_unread(diagnosis: Diagnosis) -> bool:
 
 
 def _healthy(hidden: Sequence[Diagnosis], adjective: str) -> Iterator[Block]:
-    if healthy := [d for d in hidden if not _is_unread(d)]:
-        yield Paragraph(f"{_counted(healthy, adjective)} healthy", "good")
+    for verdict in NO_PROBLEM:
+        if same := [d for d in hidden if d.verdict == verdict]:
+            names = "" if verdict == "healthy" else f": {some([d.title for d in same], MAX_NAMES)}"
+            yield Paragraph(f"{_counted(same, adjective)} {verdict}{names}", status(verdict).style)
     if unread := [d for d in hidden if _is_unread(d)]:
         names = some([d.title for d in unread], MAX_NAMES)
         yield Paragraph(
-            f"{_counted(unread, adjective)} ready, but unknown without logs, events or answers: {names}", "warning"
+            f"{_counted(unread, adjective)} ready, but unknown without pods, logs, events or answers: {names}",
+            "warning",
         )
-    for members in dict.fromkeys(d.members for d in hidden if d.members):
+    for members in dict.fromkeys(d.members for d in hidden if _says_more(d.members)):
         yield _line(f"{some([d.title for d in hidden if d.members == members], MAX_NAMES)}: {members}", "dim")
     if steps := next((d.next_steps for d in hidden if d.next_steps), ()):
         yield from (Paragraph(MORE), *code(shell_lines(steps)))
@@ -235,14 +245,14 @@ def _table(diagnoses: Sequence[Diagnosis]) -> Block:
     for d in diagnoses:
         blast, verdict = d.blast_radius, status(d.verdict)
         ready = f"{blast.ready}/{blast.desired} ready" if blast.desired and blast.pods_counted else ""
-        age = _ago(d.at, d.onset) if d.onset is not None and d.verdict != "healthy" else ""
+        age = _ago(d.at, d.onset) if d.onset is not None and not d.is_ok else ""
         first = _first(d)
         title = first.title if first and d.verdict != "unknown" else d.headline
         if (by := d.caused_by) is not None:
             title = f"caused by {shown_name(by)}" + ("" if (by.label, by.namespace) in known else f": {title}")
         text: Text = title if d.verdict == "problem" else (verdict, f": {title}")
-        if first is None and d.verdict == "healthy":
-            text = (verdict, f": {d.members}" if d.members else "")
+        if first is None and d.is_ok:
+            text = (verdict, f": {d.members}" if _says_more(d.members) else "")
         namespace = Span(d.namespace if has_namespaces else "", "dim")
         rows.append((namespace, Span(d.title, verdict.style), ready, Span(age, "dim"), text))
     return table((), rows, prose=20)
@@ -307,13 +317,13 @@ def _folded(log: FoldedLog, now: Instant) -> Section:
 def _state(diagnosis: Diagnosis) -> Iterator[Block]:
     is_unknown = diagnosis.verdict == "unknown"
     symptoms = dict.fromkeys(filter(None, (*(s.message for s in diagnosis.symptoms), diagnosis.blast_radius.text())))
-    if diagnosis.verdict in ("healthy", "progressing"):
+    if not diagnosis.exit_code:
         yield _line(diagnosis.headline)
     elif shown := [s for s in symptoms if not is_unknown or s != diagnosis.headline]:
         yield _line("; ".join(shown))
     if is_unknown:
         yield _line(diagnosis.headline, "strong")
-    if diagnosis.members and (not diagnosis.exit_code or diagnosis.members != NOT_ASKED):
+    if _says_more(diagnosis.members):
         yield _line(diagnosis.members, "dim")
     if diagnosis.next_steps:
         yield _line("Next, run:" if is_unknown else MORE, blocks=code(shell_lines(diagnosis.next_steps)))

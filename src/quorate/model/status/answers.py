@@ -74,6 +74,7 @@ class Answer(msgspec.Struct, frozen=True, omit_defaults=True):
     state    None unless the member has answered, or another `source` knows its role
     detail   the reason, if it has not answered
     gaps     the queries that failed although others gave a state, each with the reason
+    retried  whether a second query has timed out, too
     """
 
     outcome: Outcome = "answered"
@@ -81,6 +82,7 @@ class Answer(msgspec.Struct, frozen=True, omit_defaults=True):
     detail: str = ""
     source: Source = "members"
     gaps: tuple[str, ...] = ()
+    retried: bool = False
 
     @property
     def failure(self) -> str:

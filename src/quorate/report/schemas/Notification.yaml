@@ -20,7 +20,7 @@ properties:
         namespace: {type: string, description: Its namespace.}
         name: {type: string, description: Its name.}
         state:
-          enum: [down, problem, degraded, unknown, changing, healthy, stopped]
+          enum: [down, problem, degraded, unknown, changing, "ready, members not asked", healthy, ready, stopped]
           description: Too few pods are ready; a cause or an alert is known; a pod is missing; it starts or is updated; all is well; scaled to 0.
         ready: {type: integer, description: Ready pods.}
         desired: {type: integer, description: Desired pods.}

@@ -11,9 +11,7 @@ properties:
         kind: {type: string, description: The kind of its first workload.}
         namespace: {type: string, description: Its namespace.}
         name: {type: string, description: Its name.}
-        verdict:
-          enum: [split brain, down, degraded, unknown, healthy, ready, stopped]
-          description: "ready: it has no queries and holds no data. stopped: it has 0 replicas."
+        verdict: {ref: health, description: Its health.}
         software: {type: string, nullable: true, description: The software that was recognized.}
         sources: {items: {ref: statusSource}, description: Where the roles are from.}
         leaders: {ref: strings, description: The members that lead.}
@@ -65,6 +63,15 @@ properties:
             ageSeconds: {type: integer, optional: true, description: Its age.}
             reason: {type: string, optional: true, description: Why the state is unknown.}
         nextCommand: {type: string, nullable: true, description: What to run if it has a problem.}
+  unfinishedChanges:
+    description: Those of the selected objects, also of a StatefulSet that a resize has deleted.
+    items:
+      properties:
+        kind: {enum: [rollout, resize, drain, live rehearsal], description: What was begun.}
+        object: {ref: object, description: "The StatefulSet, Node or Namespace."}
+        since: {ref: time, nullable: true, description: When it began.}
+        resume: {type: string, description: The command that continues it. That of a live rehearsal undoes what was left.}
+        abort: {type: string, nullable: true, description: The command that aborts it.}
   unknown:
     description: What could not be found out.
     items:

@@ -21,8 +21,9 @@ properties:
         namespace: {type: string, description: Its namespace.}
         name: {type: string, description: Its name.}
         state:
-          enum: [down, problem, degraded, unknown, changing, healthy, stopped]
-          description: It does not serve; a cause or an alert is known; a pod is missing or reports a problem; queries fail; it starts or is updated; all is well; scaled to 0.
+          enum: [down, problem, degraded, unknown, changing, "ready, members not asked", healthy, ready, stopped]
+          description: It does not serve; a cause or an alert is known; a pod is missing or reports a problem; queries fail; it starts or is updated; else its health.
+        health: {ref: health, nullable: true, description: The verdict of this moment. Null for a backup CronJob.}
         ready: {type: integer, description: Ready pods.}
         desired: {type: integer, description: Desired pods.}
         needed: {type: integer, description: Pods that must be ready for it to be available.}

@@ -18,6 +18,11 @@ place: {type: string, description: "Where it is written, as FILE:LINE or a path.
 environments: {items: {type: string}, description: The repository's environments in which it occurs. Empty for other input.}
 commands: {items: {type: string}, description: "Shell commands, in order."}
 
+health:
+  description: >-
+    The verdict of status, diagnose and watch. healthy: the members say so. ready, members not asked: only readiness was seen.
+    ready: it has no queries and holds no data. stopped: it has 0 replicas.
+  enum: [split brain, down, degraded, unknown, "ready, members not asked", healthy, ready, stopped]
 object:
   description: A Kubernetes object.
   properties: &object

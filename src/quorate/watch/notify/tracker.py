@@ -7,6 +7,7 @@ from quorate.diagnose.api import Alert as LabelledAlert
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Instant
 from quorate.model.finding import Finding
+from quorate.model.status.health import NOT_ASKED
 from quorate.watch import backup_jobs
 from quorate.watch.notify.grouping import NODES, grouped_alerts, key_of
 from quorate.watch.notify.messages import notification_of
@@ -194,7 +195,8 @@ class Tracker:
         if is_missing and w is not None:
             is_reported = bool(w.replication.problems if w.replication else earlier & PROBLEMS.keys())
             is_unconfirmed = w.ready < w.wanted or is_reported
-            if w.state == "unknown" or (is_unconfirmed and not has_lasted(self._watching_since, WARM_UP, now)):
+            queries_fail = w.state in ("unknown", NOT_ASKED) and w.replication and w.replication.unknowns
+            if queries_fail or (is_unconfirmed and not has_lasted(self._watching_since, WARM_UP, now)):
                 return True
         self._restored.discard(situation.subject)
         return False

@@ -1,16 +1,18 @@
 // Small pieces that several parts show. Every state has a sign and a word, so that none depends on colour.
 
 import { h, spoken } from "./dom.js";
+import { NOT_ASKED } from "./state.js";
 
 export const SIGNS = {
   down: "✗", problem: "!", degraded: "▽", changing: "↻", healthy: "✓", stopped: "–", unknown: "?", blocks: "‖",
+  ready: "✓", [NOT_ASKED]: "○",
 };
 const MEMBER_SIGNS = { ready: "✓", "not-ready": "✗", pending: "…", terminating: "↓", missing: "?" };
 const MAX_MEMBERS = 12;
 
 export const count = (number, noun) => `${number.toLocaleString("en")} ${noun}${number === 1 ? "" : "s"}`;
 export const sign = (text) => h("span", { class: "sign", "aria-hidden": "true" }, text);
-export const badge = (name, text = name) => h("span", { class: `badge ${name}` }, sign(SIGNS[name]), " ", text);
+export const badge = (name, text = name) => h("span", { class: `badge ${name === NOT_ASKED ? "not-asked" : name}` }, sign(SIGNS[name]), " ", text);
 export const list = (items, name) => items.length > 0 && h("ul", { class: name }, items.map((item) => h("li", null, item)));
 
 /** Return "statefulset/db in prod" for the id "prod/db", and "deployment/wiki in prod" for "prod/Deployment/wiki". */

@@ -1,6 +1,7 @@
 // What the parts of the page share. They change it with `change`, which draws the page again.
 
-export const STATES = ["down", "problem", "degraded", "unknown", "changing", "healthy", "stopped"];
+export const NOT_ASKED = "ready, members not asked";
+export const STATES = ["down", "problem", "degraded", "unknown", "changing", NOT_ASKED, "healthy", "ready", "stopped"];
 
 export const state = {
   connection: "connecting", // or "live", "lost", "refused" (the token), "expired" (the login at a proxy)

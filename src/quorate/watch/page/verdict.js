@@ -3,7 +3,7 @@
 import { hasToken, offerToken } from "./connection.js";
 import { h } from "./dom.js";
 import { SIGNS, count, field, list, nameOf, sign } from "./signs.js";
-import { STATES, shownTime, sortedNames, staleSince, state } from "./state.js";
+import { NOT_ASKED, STATES, shownTime, sortedNames, staleSince, state } from "./state.js";
 import { clock, clockText, since } from "./time.js";
 
 const PREFIXES = { cluster: "", dump: "In the dump: ", simulation: "Simulated: " };
@@ -72,6 +72,8 @@ function verdictOf(workloads) {
   }
   const all = running.length < workloads.length ? "running workloads" : "workloads";
   const text = running.length > 1 ? `All ${running.length.toLocaleString("en")} ${all} are available` : `${nameOf(running[0].id)} is available`;
+  const unasked = running.filter((workload) => workload.state === NOT_ASKED).length;
+  if (unasked) return { level: "ready", text, reason: running.length > 1 ? `${unasked.toLocaleString("en")} ${NOT_ASKED}` : NOT_ASKED };
   return { level: "healthy", text };
 }
 
