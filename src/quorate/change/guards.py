@@ -9,6 +9,7 @@ from quorate.engine.steps import RefusedError
 from quorate.engine.view import SetView, open_rollout
 from quorate.kube import Obj, go_yaml
 from quorate.kube.claims import (
+    STORAGE_CLASSES,
     STORAGE_PROVISIONER,
     actual_storage,
     annotation,
@@ -319,7 +320,9 @@ def choose_fields(view: SetView, obj: Obj, fields: dict[str, str]) -> dict[str, 
 def check_classes(writer: ClusterWriter, fields: dict[str, str]) -> None:
     """Raise RefusedError if a new StorageClass does not exist: the API server would accept it, and new PVCs stay Pending."""
     for name, value in fields.items():
-        if name.endswith(CLASS) and writer.read(ObjectRef("StorageClass", "", value)) is None:
+        if not name.endswith(CLASS) or writer.is_denied("get", STORAGE_CLASSES):
+            continue
+        if writer.read(ObjectRef("StorageClass", "", value)) is None:
             raise RefusedError(f"StorageClass {value} not found ({kubectl('get', 'storageclasses')})")
 
 

@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from functools import cached_property, partial
 from typing import Any, NoReturn
 
-from quorate.change import adopt, resize, rollout
+from quorate.change import adopt, permissions, resize, rollout
 from quorate.change.guards import notes_on_nodes
 from quorate.change.scale import steps as scale
-from quorate.change.trial import COPIED, CopyWriter, begin_and_run, causes_of, copy_of, rehearse_change
+from quorate.change.trial import COPIED, CopyWriter, begin_and_run, causes_of, copy_of, read_for_copy, rehearse_change
 from quorate.engine.first_answers import FirstAnswers, MemberOptions, Recorded, ask_first
 from quorate.engine.group_view import GroupReader, GroupView
 from quorate.engine.plan import Rehearsal
@@ -47,6 +47,7 @@ from quorate.model.redaction import sanitize
 from quorate.model.target import TargetError
 from quorate.model.wording import join_words, some
 from quorate.report.output import progress
+from quorate.simulator.cluster_copy import copy_cluster
 from quorate.simulator.nodes.csi.driver import DRIVERS
 from quorate.simulator.world import World
 from quorate.sources.cluster.connection import ClusterError, RequestError
@@ -211,12 +212,14 @@ class LiveChange:
             )
             return
         try:
-            state.rehearsal = self._rehearse(begin, new, group)
+            state.rehearsal = self._rehearse(state, begin, new, group)
         except ClusterError as error:
             if not is_unfinished:
                 raise
             state.notes.append(f"the change could not be simulated: {error}")
         else:
+            if permissions.changes_volumes(state.rehearsal):
+                permissions.require_volumes(self.writer, "this change", dry_run=dry_run)
             self.printer.data["plan"] = state.rehearsal.data()
 
     def _judge_simulation(self, state: _Progress, *, must_work: bool, overrules: bool) -> str | None:
@@ -331,13 +334,18 @@ class LiveChange:
                 events = get("events", n=before.namespace)
                 yield f"not in the plan: {', '.join(names)} restarted or was deleted during the change ({events})"
 
-    def _copy(self, namespace: str, new: Sequence[Obj] = ()) -> World:
-        return copy_of(self.cluster, namespace, new, self.given.kubernetes_version)
+    def _copy(self, namespace: str) -> World:
+        return copy_of(self.cluster, namespace, version=self.given.kubernetes_version)
 
-    def _rehearse(self, begin: Begin | None, new: Sequence[Obj], group: GroupView | None) -> Rehearsal:
+    def _rehearse(
+        self, state: _Progress, begin: Begin | None, new: Sequence[Obj], group: GroupView | None
+    ) -> Rehearsal:
         with progress() as report:
             report("simulating the change")
-            world = self._copy(self.view.namespace, new)
+            evidence = read_for_copy(self.cluster, self.view.namespace, self.given.kubernetes_version)
+            if self.given.is_live:
+                state.notes += permissions.notes_on_unread(evidence)
+            world = copy_cluster(evidence, new, infers=True)
             return rehearse_change(world, self.view.namespace, self.view.name, begin, self.machine, group)
 
     @property

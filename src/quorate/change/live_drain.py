@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from quorate.change import drain
+from quorate.change import drain, permissions
 from quorate.change.drain import KIND, Drain, DrainOptions, Left, Record, record_of
 from quorate.change.drain_plan import Place, Plan, make_plan, try_on_server
 from quorate.engine.group_view import SETS
@@ -42,6 +42,7 @@ class LiveDrain:
         if begins and not given.has_selection:
             raise UsageError("name the nodes, e.g. quorate drain node-1, or select them: -l pool=old")
         self.given, self.writer = given, live_writer(given.cluster, MANAGER)
+        permissions.require(self.writer, "a drain", "nodes", "list")
         nodes = self.writer.list("nodes", "")
         named = replace(given, namespace=None, everywhere=True).select(nodes, "node") if given.has_selection else nodes
         records = {(r.since, r.nodes): r for r in map(record_of, named) if r}

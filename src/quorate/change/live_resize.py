@@ -6,7 +6,7 @@ from dataclasses import asdict, dataclass, field, replace
 from functools import partial
 from typing import Any
 
-from quorate.change import adopt, guards, move_guards
+from quorate.change import adopt, guards, move_guards, permissions
 from quorate.change import resize as machine
 from quorate.change.live import LiveChange
 from quorate.change.move import RSYNC, Move
@@ -84,11 +84,16 @@ def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
         unmoved = guards.choose_fields(view, obj, fields)
         fields = unmoved | {template + machine.CLASS: name for template, name in classes.items()}
         nodes = change.writer.list_if_allowed("nodes", "")
+        if options.zone:
+            permissions.require(change.writer, "a move to another zone", "nodes", "list")
         zones = move_guards.choose_zones(view, options.zone, nodes)
         move = Move(classes, sizes, zones, options.method, **options.of_move)
         moves = [view.members[ordinal] for ordinal in move.pending(view)]
-        if not moves:
+        if moves:
+            permissions.require_volumes(change.writer, "a move to new volumes", dry_run=options.dry_run)
+        else:
             guards.check_feasible(view, sizes)
+            permissions.check_expansion(change.writer, view, sizes)
         guards.check_classes(change.writer, fields)
         added = guards.choose_volumes(view, obj, options.volumes) if options.volumes else []
         if added or moves:
@@ -173,6 +178,7 @@ def _adopt(change: LiveChange, verb: str, options: ResizeOptions) -> int:
     if change.view.record is not None:
         return change.refuse_second()
     try:
+        permissions.require_volumes(change.writer, "adopting PVCs", dry_run=options.dry_run)
         begin, notes = adopt.prepare(change.view, change.writer, options.adopt)
     except RefusedError as error:
         return change.end("refused", str(error))

@@ -39,7 +39,7 @@ from quorate.kube.objects import field_at, labels_of, name_of, uid_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.stateful_sets import PODS, parse_pod_name
 from quorate.kube.volume_snapshots import SNAPSHOTS
-from quorate.model.evidence import ListRequest
+from quorate.model.evidence import FORBIDDEN, Evidence, ListRequest
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
 from quorate.model.leaders import has_leading_label
 from quorate.model.status.unfinished import CHANGE_UNFINISHED
@@ -50,13 +50,14 @@ from quorate.simulator.runtime.controller import Key
 from quorate.simulator.world import World
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ClusterError, RequestError
-from quorate.sources.cluster.reader import read
+from quorate.sources.cluster.reader import UnreadError, read
 from quorate.sources.cluster.writer import ClusterWriter
 from quorate.sources.simulated import WorldTransport
 
+NEEDED_IF_ALLOWED = ("nodes", "storageclasses.storage.k8s.io")
 COPIED = (
-    *(ListRequest(r, required=True) for r in ("statefulsets.apps", "pods", "persistentvolumeclaims", "nodes")),
-    ListRequest("storageclasses.storage.k8s.io", required=True),
+    *(ListRequest(r, required=True) for r in ("statefulsets.apps", "pods", "persistentvolumeclaims")),
+    *map(ListRequest, NEEDED_IF_ALLOWED),
     *map(ListRequest, ("controllerrevisions.apps", "services", "configmaps", "poddisruptionbudgets.policy")),
     *map(ListRequest, ("resourcequotas", "limitranges", "horizontalpodautoscalers.autoscaling")),
     *map(ListRequest, ("persistentvolumes", "priorityclasses.scheduling.k8s.io")),
@@ -323,6 +324,15 @@ def copy_of(cluster: ClusterClient, namespace: str, new: Sequence[Obj] = (), ver
 
     `new`: see copy_cluster. `version`: of Kubernetes, in place of the server's.
     """
+    return copy_cluster(read_for_copy(cluster, namespace, version), new, infers=True)
+
+
+def read_for_copy(cluster: ClusterClient, namespace: str, version: str = "") -> Evidence:
+    """Return the lists of COPIED. Its `unread` names those that a copy has to do without. Raises ClusterError."""
     with suppress(RequestError):
         version = version or cluster.version()
-    return copy_cluster(replace(read(cluster, COPIED, namespace), version=version), new)
+    evidence = read(cluster, COPIED, namespace)
+    for unread in evidence.unread:
+        if unread.resource in NEEDED_IF_ALLOWED and unread.message != FORBIDDEN:
+            raise UnreadError(cluster.source, unread)
+    return replace(evidence, version=version)

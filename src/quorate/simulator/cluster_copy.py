@@ -11,8 +11,8 @@ import orjson
 from quorate.kube import Obj, api_resources
 from quorate.kube.claims import with_annotations
 from quorate.kube.errors import StatusError
-from quorate.kube.objects import without
-from quorate.kube.times import without_null_times
+from quorate.kube.objects import with_metadata, without
+from quorate.kube.times import time_text, without_null_times
 from quorate.kube.volume_snapshots import CONTENTS, SNAPSHOTS, source_claim
 from quorate.model.evidence import Evidence, without_empty_spec
 from quorate.model.references import referenced_objects
@@ -21,19 +21,29 @@ from quorate.simulator.bootstrap import NAMESPACES, bootstrap_objects
 from quorate.simulator.nodes.csi.driver import DISK_DRIVER, DRIVER, FAULT
 from quorate.simulator.nodes.csi.snapshotter import RESTORE_SIZE
 from quorate.simulator.nodes.simulated.annotations import REGISTRY_DOWN
+from quorate.simulator.stand_ins import is_forbidden, stand_ins, without_placement
 from quorate.simulator.world import World, create_world
 from quorate.simulator.world_config import WorldConfig
 
 FOR_CHANGES = WorldConfig(managed_fields=True, heartbeats=False)
 
 
-def copy_cluster(evidence: Evidence, new: Sequence[Obj] = (), config: WorldConfig = FOR_CHANGES) -> World:
+def copy_cluster(
+    evidence: Evidence, new: Sequence[Obj] = (), config: WorldConfig = FOR_CHANGES, *, infers: bool = False
+) -> World:
     """Return a simulated cluster with the objects of the evidence, at its time. They are stored as they are, without admission.
 
     What was not read is assumed to exist: namespaces, and what the StatefulSets refer to, such as Secrets. `new` are
-    workloads that will be written, for which the same holds.
+    workloads that will be written, for which the same holds. With `infers`, the nodes, StorageClasses and PersistentVolumes
+    that the user may not list get stand-ins; the caller has to say so.
     """
     entries = [(r, simulated(r, obj)) for r in evidence.objects.resources() for obj in evidence.list(r)]
+    if infers:
+        created = time_text(evidence.now)
+        entries += [(r, with_metadata(obj, creationTimestamp=created)) for r, obj in stand_ins(evidence, new)]
+    if infers and is_forbidden(evidence, "nodes"):
+        config = replace(config, ignores_placement=True)
+        entries = [(resource, without_placement(resource, obj)) for resource, obj in entries]
     basics = [e for e in bootstrap_objects(WorldConfig(nodes=0, runs_pods=False), evidence.now) if e[0] != "services"]
     namespaces = {obj["metadata"].get("namespace") for _, obj in entries} | set(evidence.namespaces or ())
     basics += [

@@ -58,6 +58,10 @@ class World:
             disabled_plugins=frozenset(config.disabled_admission_plugins),
             kubernetes=config.kubernetes,
         )
+        if config.ignores_placement:
+            from quorate.simulator.stand_ins import IGNORE_PLACEMENT
+
+            self.server.add_mutating_plugin(IGNORE_PLACEMENT)
         lag = self.rng.stream("lag") if config.lag else None
         self.informer = SharedInformer(self.loop, self.store.objects, config.lag, lag)
         self.store.subscribe(self.informer.on_commit)

@@ -33,6 +33,7 @@ class WorldConfig:
     lean                        whether the controllers of Jobs, DaemonSets, quotas, custom resources and the like are left out
     one_full_zone               whether each zone but the first has only its first node
     kubernetes                  its version
+    ignores_placement           whether new pods lose their node selector, affinity and spread: the nodes are stand-ins
     """
 
     nodes: int = 3
@@ -58,3 +59,4 @@ class WorldConfig:
     lean: bool = False
     one_full_zone: bool = False
     kubernetes: Kubernetes = DEFAULT
+    ignores_placement: bool = False

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from functools import partial
 from typing import Any
 
-from quorate.change import guards
+from quorate.change import guards, permissions
 from quorate.change.live import LiveChange
 from quorate.change.live_resize import ResizeOptions, show_status
 from quorate.change.scale import steps
@@ -15,8 +15,9 @@ from quorate.engine.switchover import commands_for
 from quorate.engine.view import SetView, open_rollout
 from quorate.errors import UsageError
 from quorate.kube import Obj
+from quorate.kube.claims import VOLUMES
 from quorate.kube.objects import field_at, name_of, with_spec
-from quorate.kube.stateful_sets import ordinals, pod_name
+from quorate.kube.stateful_sets import ordinals, pod_name, template_names
 from quorate.model.application import Application
 from quorate.model.command import kubectl, quorate
 from quorate.model.redaction import sanitize
@@ -53,13 +54,14 @@ def run_scale(change: LiveChange, verb: str, replicas: int, options: ResizeOptio
     wanted = steps.Change(size, replicas, size, committed=options.committed, ignored=list(options.ignore_problem))
     try:
         _check_set(change, wanted)
+        limits = _check_permissions(change, wanted, dry_run=options.dry_run)
         if first.group.status is None:
             raise RefusedError(*first.notes[:1], "without the answers of its members, no group is scaled")
         pending = steps.MemberChange(view, wanted, first.group, {})
         _check_group(change, pending)
     except (RefusedError, TemplateError) as error:
         return change.end("refused", str(error))
-    notes = FirstAnswers(notes=(*_notes_on_result(pending), *_notes_on_commands(pending))).notes_for(
+    notes = FirstAnswers(notes=(*_notes_on_result(pending), *_notes_on_commands(pending), *limits)).notes_for(
         dry_run=options.dry_run
     )
     return start(partial(steps.begin, change=wanted), notes, group=first.group)
@@ -82,6 +84,17 @@ def _check_set(change: LiveChange, wanted: steps.Change) -> None:
     if not wanted.committed and "replicas" in (guards.applied_fields(obj) or {"replicas"}):
         how = "add --committed, and commit each number of replicas when this command asks you to, not before"
         guards.check_committed(view, obj, with_spec(obj, replicas=wanted.next_size)["spec"], how)
+
+
+def _check_permissions(change: LiveChange, wanted: steps.Change, *, dry_run: bool) -> list[str]:
+    """A member that leaves keeps its PersistentVolumes. Return notes; raises RefusedError."""
+    if not template_names(change.view.obj or {}):
+        return []
+    if not wanted.grows:
+        permissions.require_volumes(change.writer, "keeping the volume of a removed member", dry_run=dry_run)
+    elif change.writer.is_denied("patch", VOLUMES):
+        return [f"you may not patch {VOLUMES}: if a new member does not join, a cluster administrator has to abort"]
+    return []
 
 
 def _check_software(application: Application, view: SetView, wanted: steps.Change) -> None:

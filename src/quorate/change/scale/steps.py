@@ -117,6 +117,8 @@ def decide(view: SetView) -> Decision:
 
         return Ask(then, queries=True, is_single_use=True)
 
+    if change.step == ADD and present == change.next_size:
+        return ask({})  # The volumes of a new member do not matter, and a namespace admin may not read them.
     return Read([volume_ref(volume_name(claim)) for claim in _claims(view, _ordinal(view, change))], ask)
 
 

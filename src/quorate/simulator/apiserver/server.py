@@ -26,7 +26,7 @@ from quorate.simulator.apiserver.access.authorizer import AuthorizationMode, Aut
 from quorate.simulator.apiserver.access.rbac import GROUP as RBAC_GROUP
 from quorate.simulator.apiserver.admission import MUTATING, POSTED, RBAC_PLUGINS, VALIDATING, simulated_webhooks
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
-from quorate.simulator.apiserver.admission.chain import PluginChain, without
+from quorate.simulator.apiserver.admission.chain import Plugin, PluginChain, without
 from quorate.simulator.apiserver.admission.dynamic.configurations import RESOURCES as CONFIGURATIONS
 from quorate.simulator.apiserver.admission.dynamic.configurations import AdmissionConfigurations
 from quorate.simulator.apiserver.admission.dynamic.phases import DynamicAdmission, MutatingPhase, ValidatingPhase
@@ -358,12 +358,18 @@ class ApiServer:
             configurations, self.rest_mapper, self.webhook_functions, self.authorizer
         )
         self.posted_plugins = PluginChain(without(POSTED, self.disabled_plugins))
+        self._mutating_plugins = without(MUTATING, self.disabled_plugins)
         self.set_webhook_rules(())
+
+    def add_mutating_plugin(self, plugin: Plugin) -> None:
+        """Run a further admission plugin after the built-in ones."""
+        self._mutating_plugins = (*self._mutating_plugins, plugin)
+        self.set_webhook_rules(self.webhook_rules)
 
     def set_webhook_rules(self, rules: tuple[WebhookRule, ...]) -> None:
         """Replace the simulated webhooks."""
         self.webhook_rules = rules
-        plugins = simulated_webhooks.add_annotate_rules(without(MUTATING, self.disabled_plugins), rules)
+        plugins = simulated_webhooks.add_annotate_rules(self._mutating_plugins, rules)
         self.mutating = MutatingPhase(PluginChain(plugins), self.dynamic_admission)
         plugins = simulated_webhooks.add_deny_rules(without(VALIDATING, self.disabled_plugins), rules)
         quota = tuple(plugin for plugin in plugins if plugin[0] == simulated_webhooks.QUOTA)

@@ -10,7 +10,7 @@ import orjson
 from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.objects import metadata_of
+from quorate.kube.objects import metadata_of, status_of
 from quorate.kube.times import without_null_times
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
 from quorate.sources.cluster.client import NOT_KUBERNETES, ClusterClient, path_of
@@ -40,6 +40,7 @@ EXTERNAL = {
     )
 }
 """Custom resources that changes use. Not every cluster serves them: a request is then answered with 404."""
+ACCESS_REVIEWS = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews"
 PATCHES = {
     "merge": "application/merge-patch+json",
     "json": "application/json-patch+json",
@@ -140,6 +141,20 @@ class ClusterWriter:
         if self.before_request is not None:
             self.before_request()
         return self.transport.request(method, path, query, content_type, body)
+
+    def is_denied(self, verb: str, resource: str) -> bool:
+        """Whether the server says that the user may not do this in the whole cluster. False if it does not say."""
+        plural, _, group = resource.partition(".")
+        review = {
+            "apiVersion": "authorization.k8s.io/v1",
+            "kind": "SelfSubjectAccessReview",
+            "spec": {"resourceAttributes": {"verb": verb, "group": group, "resource": plural}},
+        }
+        try:
+            answer = self._write("POST", ACCESS_REVIEWS, {"dryRun": "All"}, JSON, review)
+        except RequestError:
+            return False
+        return status_of(answer).get("allowed") is False
 
     def _write(self, method: str, path: str, query: Query, content_type: str, body: Any) -> Obj:
         answer: Obj = without_null_times(_decode(*self._request(method, path, query, content_type, orjson.dumps(body))))
