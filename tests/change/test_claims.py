@@ -1,15 +1,14 @@
 """Claims that nobody uses: whose they were, what keeps them, and that deleting one loses nothing, wherever it is interrupted."""
 
-from dataclasses import replace
 from functools import partial
 from typing import Any
 
 import pytest
 from tests.change.cluster import NAMESPACE, KilledError, MortalWriter, identities, statefulset, view
 
+from quorate.change.claim_backup import ClaimBackup
 from quorate.change.claims import (
     back_up,
-    backup_name,
     choose_class,
     decide_volume,
     delete,
@@ -25,7 +24,7 @@ from quorate.engine.steps import Done, RefusedError, Stop
 from quorate.kube.claims import PROVISIONED_BY
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.kube.times import time_text
-from quorate.kube.volume_snapshots import CONTENTS, SNAPSHOTS
+from quorate.kube.volume_snapshots import CLASSES, CONTENTS, SNAPSHOTS, is_ready
 from quorate.model.claim_usage import CLAIMS, VOLUMES, Claim, claims_of
 from quorate.model.command import KubeconfigOptions
 from quorate.model.evidence import Evidence
@@ -243,13 +242,11 @@ def remove(world: World, writer: MortalWriter) -> Any:
     seen, found = look(world)
     if (claim := found.get("data-db-2")) is None:
         return Done("")
-    backup = back_up(writer, claim, backup_name(claim, seen), snapshot_class(writer, claim), lambda _: None)
-    assert isinstance(backup, Done)
-    return delete(writer, claim, lambda _: None)
+    return delete(writer, claim, lambda _: None, backup=ClaimBackup.new(claim, seen, snapshot_class(writer, claim)))
 
 
 @pytest.mark.parametrize("before", [False, True], ids=["after the write", "before it"])
-def test_the_data_is_in_one_retained_snapshot_wherever_the_process_is_killed(settled: bytes, before: bool) -> None:
+def test_the_data_is_in_a_retained_snapshot_wherever_the_process_is_killed(settled: bytes, before: bool) -> None:
     killed_at = 0
     while True:
         killed_at += 1
@@ -259,10 +256,12 @@ def test_the_data_is_in_one_retained_snapshot_wherever_the_process_is_killed(set
         try:
             remove(world, writer)
         except KilledError:
+            world.run_for(MINUTE)
             assert isinstance(remove(world, MortalWriter(world)), Done)
         assert identities(world, CLAIMS) == others
-        assert len(identities(world, SNAPSHOTS)) == 1
-        assert [c["spec"]["deletionPolicy"] for c in world.reader.list(CONTENTS)] == ["Retain"]
+        newest = max(world.reader.list(CONTENTS), key=lambda content: content["status"]["creationTime"])
+        assert is_ready(newest)
+        assert newest["spec"]["deletionPolicy"] == "Retain"
         if writer.left > 0:
             break
     assert killed_at == 4  # create, retain, delete; and once undisturbed
@@ -276,16 +275,98 @@ def test_a_mark_that_is_no_date_keeps_the_claim(settled: bytes) -> None:
     assert "which is not a date" in next(reasons_to_keep(found["data-db-2"], seen))
 
 
-def test_an_old_snapshot_is_not_trusted_if_a_pod_could_have_come_and_gone(settled: bytes) -> None:
+def test_an_earlier_snapshot_is_never_used_however_new_it_is(settled: bytes) -> None:
     world = world_from_bytes(settled)
     seen, found = look(world)
-    claim, writer = found["data-db-2"], MortalWriter(world)
-    name = backup_name(claim, seen)
-    assert isinstance(back_up(writer, claim, name, snapshot_class(writer, claim), lambda _: None), Done)
-    world.run_for(20 * MINUTE)
+    earlier = ClaimBackup.new(found["data-db-2"], seen, "standard")
+    assert isinstance(back_up(MortalWriter(world), earlier, lambda _: None), Done)
+    assert isinstance(delete(MortalWriter(world), earlier.claim, lambda _: None, backup=earlier), Stop)
+    assert isinstance(remove(world, MortalWriter(world)), Done)
+    assert len(identities(world, SNAPSHOTS)) == 2
+
+
+def with_snapshots(settled: bytes, annotation: str, value: str) -> World:
+    world = world_from_bytes(settled)
+    world.client().patch(
+        CLASSES, "", "standard", {"metadata": {"annotations": {f"sim.quorate.dev/{annotation}": value}}}
+    )
+    return world
+
+
+@pytest.mark.parametrize("slow", ["snapshot-after", "upload-after"])
+def test_no_pvc_is_deleted_before_its_snapshot_is_ready(settled: bytes, slow: str) -> None:
+    world = with_snapshots(settled, slow, "3m")
+    ready_at_deletion = []
+
+    class Observer(MortalWriter):
+        def after_write(self, do: Any) -> None:
+            if do.ref.resource == CLAIMS:
+                ready_at_deletion.extend(map(is_ready, world.reader.list(SNAPSHOTS)))
+
+    assert isinstance(remove(world, Observer(world)), Done)
+    assert ready_at_deletion == [True]
+
+
+def check_stays(world: World) -> None:
+    assert "deletionTimestamp" not in world.client().get(CLAIMS, NAMESPACE, "data-db-2")["metadata"]
+
+
+def test_a_pvc_stays_if_its_snapshot_fails(settled: bytes) -> None:
+    world = with_snapshots(settled, "fault", "SnapshotCreationFailed")
+    assert "simulated fault SnapshotCreationFailed" in remove(world, MortalWriter(world)).reason
+    check_stays(world)
+
+
+def test_a_pvc_stays_if_its_snapshot_is_ready_but_terminating(settled: bytes) -> None:
+    world = world_from_bytes(settled)
+
+    class Pruned(MortalWriter):
+        def after_write(self, do: Any) -> None:
+            for name in identities(world, SNAPSHOTS) if do.ref.resource == CONTENTS else ():
+                world.client().patch(SNAPSHOTS, NAMESPACE, name, {"metadata": {"finalizers": ["example.com/slow"]}})
+                world.client().delete(SNAPSHOTS, NAMESPACE, name)
+
+    assert "cannot be restored" in remove(world, Pruned(world)).reason
+    check_stays(world)
+
+
+@pytest.mark.parametrize("pod", ["running", "finished", "gone", "unrelated"])
+def test_a_pod_that_uses_the_pvc_after_its_snapshot_stops_the_deletion(settled: bytes, pod: str) -> None:
+    world = with_snapshots(settled, "upload-after", "3m")
+
+    class Disturbed(MortalWriter):
+        def after_write(self, do: Any) -> None:
+            if do.ref.resource != CONTENTS:
+                return
+            repair = new_object(
+                "v1", "Pod", "repair", NAMESPACE, spec=pod_spec("yearly" if pod == "unrelated" else "data-db-2")
+            )
+            if pod == "finished":
+                repair["metadata"]["annotations"] = {"sim.quorate.dev/fault": "Succeeded"}
+            world.client().create("pods", repair)
+            world.run_for(MINUTE)
+            if pod == "gone":
+                world.client().delete("pods", NAMESPACE, "repair")
+                world.run_for(MINUTE)
+
+    result = remove(world, Disturbed(world))
+    if pod == "unrelated":
+        assert isinstance(result, Done)
+    else:
+        assert "pod/repair" in result.reason
+        check_stays(world)
+
+
+def test_the_printed_manifest_restores_a_pvc_that_was_expanded_without_a_pod(settled: bytes) -> None:
+    world = world_from_bytes(settled)
+    world.client().patch(CLAIMS, NAMESPACE, "data-db-2", {"spec": {"resources": {"requests": {"storage": "8Gi"}}}})
     seen, found = look(world)
-    assert backup_name(replace(found["data-db-2"], exact=True), seen) == name
-    assert backup_name(replace(found["data-db-2"], exact=False), seen) != name
+    world.run_for(MINUTE)
+    backup = ClaimBackup.new(found["data-db-2"], seen, "standard")
+    assert isinstance(delete(MortalWriter(world), backup.claim, lambda _: None, backup=backup), Done)
+    world.client().create(CLAIMS, backup.restored_claim(world.get(SNAPSHOTS, NAMESPACE, backup.name)))
+    world.run_for(MINUTE)
+    assert world.client().get(CLAIMS, NAMESPACE, "data-db-2")["status"]["capacity"] == {"storage": "8Gi"}
 
 
 def test_a_claim_stays_if_its_member_has_come_and_gone_since_the_backup(settled: bytes) -> None:

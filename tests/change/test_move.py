@@ -20,7 +20,7 @@ from tests.change.cluster import (
     world_with_set,
 )
 from tests.change.disks import Disks
-from tests.change.group import Group, reports
+from tests.change.group import Group, fails, reports
 
 from quorate.change import resize
 from quorate.change.copy_jobs import PURPOSE
@@ -316,6 +316,19 @@ def test_the_next_member_waits_until_this_one_has_caught_up() -> None:
     result = group.run(moving(settings={"queries": True}), resize.MACHINE)
     assert "until db-2 has rejoined and caught up" in result.reason
     assert story_of(group) == ["stop db-2"]
+
+
+def test_an_abort_that_discards_writes_does_not_stop_an_unready_member_whose_vote_is_needed() -> None:
+    group = Group()
+    group.after["start db-2"] = lambda: group.false.update({"db-0": fails("timeout")})
+    assert isinstance(group.run(moving(settings={"queries": True}), resize.MACHINE), Stop)
+    [voting] = [member.answer for member in group.read().status.members if member.name == "db-2"]
+    group.false["db-2"] = lambda _: voting
+    group.world.client().patch("pods", NAMESPACE, "db-2", {"metadata": {"annotations": {FAULT: "NeverReady"}}})
+    group.world.run_for(MINUTE)
+    group.events.clear()
+    assert "can do without db-2" in group.run(aborting(discards=["db-2"]), resize.MACHINE).reason
+    assert story_of(group) == []
 
 
 def test_a_leader_is_never_rebuilt() -> None:

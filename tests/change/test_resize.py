@@ -19,6 +19,7 @@ from tests.change.cluster import (
     view,
     world_with_set,
 )
+from tests.change.group import Group, fails
 
 from quorate.change import resize
 from quorate.change.guards import EBS, check_repository, check_set, choose_sizes, notes_on_driver, notes_on_nodes
@@ -393,6 +394,29 @@ def test_a_member_that_is_lost_while_others_wait_for_a_volume_comes_back_with_an
     assert isinstance(go_on(world, resize.MACHINE), Done)
     assert mounts(world) == [1, 1, 1]
     assert list(identities(world, "configmaps")) == ["kube-root-ca.crt"]
+
+
+def test_an_abort_restarts_members_only_when_the_group_can_do_without_them() -> None:
+    group = Group(leaders=["db-2"])
+    group.after["restart db-0"] = lambda: group.false.update({"db-2": fails("timeout")})
+    begin = partial(resize.begin, sizes={}, fields={}, added=[WAL], queries=True)
+    assert isinstance(group.run(begin, resize.MACHINE), Stop)
+    pods = identities(group.world, "pods")
+    assert "can do without db-0" in group.run(resize.abort, resize.MACHINE).reason
+    assert identities(group.world, "pods") == pods
+    group.false.clear()
+    assert isinstance(group.run(None, resize.MACHINE), Done)
+    assert mounts(group.world) == [1, 1, 1]
+
+
+@pytest.mark.parametrize("strategy", STRATEGIES)
+@pytest.mark.parametrize("replicas", [1, 2])
+def test_an_abort_brings_back_a_pod_whose_added_volume_is_never_provisioned(strategy: str, replicas: int) -> None:
+    world = world_with_set(replicas=replicas, updateStrategy=STRATEGIES[strategy])
+    world.inject("provisioner-failing")
+    assert "ProvisioningFailed" in start(world, REPLACEMENTS["add-claim"], resize.MACHINE).reason
+    assert isinstance(start(world, resize.abort, resize.MACHINE), Done)
+    assert mounts(world) == [1] * replicas
 
 
 def test_sizes_are_compared_as_the_server_writes_them(settled: bytes) -> None:

@@ -247,7 +247,7 @@ def test_claims_are_listed_for_people_and_programs(cluster: Cluster, run: Run) -
         (["delete", "data-db-0"], 2, "there is no terminal: use --yes"),
         (["mark", "data-db-0"], 1, "pod/db-0 uses PVC data-db-0"),
         (["delete", "data-db-0", "--dry-run"], 1, "pod/db-0 uses PVC data-db-0"),
-        (["backup", "pvc/data-db-0", "--dry-run"], 0, "would create volumesnapshot/data-db-0-"),
+        (["backup", "pvc/data-db-0", "--dry-run"], 0, "Back up PVC data-db-0: create volumesnapshot/data-db-0-"),
         (["delete", "pv/none", "--dry-run"], 2, "pv/none not found"),
         (["delete", "pv/none", "data-db-0", "--dry-run"], 2, "either PVCs or PersistentVolumes"),
         (["mark"], 2, "name the PVCs"),

@@ -122,12 +122,15 @@ def test_rollout(cluster: Cluster, killed: Killed) -> None:
 def test_claims(cluster: Cluster, killed: Killed) -> None:
     cluster.apply(statefulset(replicas=1))
     cluster.advance("10m")
-    assert killed(1, "claims", "delete", "data-db-1")
-    while get(cluster, "pvc/data-db-1"):
-        assert killed(1, "claims", "delete", "data-db-1")
-        cluster.advance("1m")
-    [content] = json.loads(cluster.kubectl("get", "volumesnapshotcontents", "-o", "json"))["items"]
-    assert (content["spec"]["deletionPolicy"], content["status"]["readyToUse"]) == ("Retain", True)
+    for writes in range(1, 20):  # Each run takes a snapshot of its own, and gets one write further.
+        assert killed(writes, "claims", "delete", "data-db-1")
+        cluster.advance("3m")
+        if not get(cluster, "pvc/data-db-1"):
+            break
+    contents = json.loads(cluster.kubectl("get", "volumesnapshotcontents", "-o", "json"))["items"]
+    newest = max(contents, key=lambda content: content["status"]["creationTime"])
+    assert (newest["spec"]["deletionPolicy"], newest["status"]["readyToUse"]) == ("Retain", True)
+    assert not get(cluster, "pvc/data-db-1")
     assert get(cluster, "pvc/data-db-0")
 
 
@@ -148,9 +151,9 @@ def test_restore_test(cluster: Cluster, killed: Killed) -> None:
         return sorted(item["metadata"]["uid"] for item in items)
 
     before, drill = everything(), ("claims", "restore-test", "sts/db")
-    for writes in range(1, 13) if EVERYWHERE else (7, 9):
+    for writes in range(1, 25) if EVERYWHERE else (14, 18):
         assert killed(writes, *drill)
-        kills_until_the_end(killed, 1, *drill, "--clean-up")
+        kills_until_the_end(killed, 3, *drill, "--clean-up")  # Two writes take the lock over.
         assert cluster.get(f"namespace/{restore_namespace(NAMESPACE, 'db')}") is None
         assert everything() == before
     assert killed(6, *drill)

@@ -42,7 +42,9 @@ def _expand(view: SetView, ordinal: int, template: str, size: str) -> Do | Wait 
 
 
 def _request(summary: str, claim: Obj, size: str) -> Do:
-    return Do.patch(summary, claim, {"spec": {"resources": {"requests": {"storage": size}}}})
+    return Do.patch(
+        summary, claim, {"spec": {"resources": {"requests": {"storage": size}}}}, irreversible="a volume cannot shrink"
+    )
 
 
 def _remediation(view: SetView, claim: Obj, template: str, pod: str) -> str:

@@ -345,6 +345,8 @@ class _MemberMoving:
 
     def hold(self) -> Decision:
         step = self._swap(is_left=True) if self.turn.phase == "swap" else self._let_go()
+        if isinstance(step, Ask):  # It would stop a member that runs.
+            return Done("held")
         return step or Done("held")
 
     def _let_go(self) -> Do | Wait | Stop | None:
@@ -387,9 +389,9 @@ class _MemberMoving:
         if turn.method == DISCARD:
             if pod is None:
                 return Wait(f"until {self.name} exists", hint=view.diagnose_hint())
-            return (
-                (stop(pod) or self._to_swap(pod)) if view.unready([turn.ordinal]) else self._let_go() or self._give_up()
-            )
+            if view.unready([turn.ordinal]):
+                return self._stop_to_discard(pod) or self._to_swap(pod)
+            return self._let_go() or self._give_up()
         if not self._has(turn.source):
             return Stop(f"another client has deleted or replaced a PVC of {self.name}: {get('pvc', n=view.namespace)}")
         if pod is not None and is_held(pod):
@@ -481,7 +483,10 @@ class _MemberMoving:
 
         def step(more: Found) -> Decision:
             copy = Copy(self.view, {**self.found, **more}, pod, volumes, kind, move.image, zone, is_remote)
-            return copy.next_step(summary) or then()
+            decision = copy.next_step(summary)
+            if turn.is_back and kind != "prepare" and isinstance(decision, Do) and not decision.is_minor:
+                return replace(decision, irreversible="it overwrites the volume from before the move")
+            return decision or then()
 
         return Read([secret_ref(self.view)] * (is_remote and kind != "prepare"), step)
 
@@ -502,6 +507,14 @@ class _MemberMoving:
         stopping = held_back or stop(pod)
         assert stopping is not None
         return stopping
+
+    def _stop_to_discard(self, pod: Obj) -> Ask | Wait | None:
+        """Return the next step until a member whose writes are given up has stopped. Ready or not, it may still vote."""
+        step = stop(pod)
+        if not isinstance(step, Do):
+            return step
+        stopping = replace(step, irreversible=f"{self.name} loses what it has written since its move")
+        return Ask(lambda group: self.moving.gate(group).before_restart(self.name) or stopping, self.moving.queries)
 
     def _to_swap(self, pod: Obj) -> Do | Wait:
         turn, target = self.turn, dict(self.turn.target)
@@ -544,7 +557,7 @@ class _MemberMoving:
         if pod is None:
             return Wait(f"until {self.name} exists", hint=self.view.diagnose_hint())
         back = replace(turn if turn.is_back else turn.reversed(), method=DISCARD, pod=uid_of(pod))
-        return stop(pod) or self.moving.save(f"pod {uid_of(pod)} returns", back)
+        return self._stop_to_discard(pod) or self.moving.save(f"pod {uid_of(pod)} returns", back)
 
     def _start(self) -> Decision:
         view, turn, moving = self.view, self.turn, self.moving

@@ -232,34 +232,64 @@ def give_volumes(view: SetView, obj: Obj, change: "Change") -> Decision | None:
     lowest, name = view.pods[lacking[0]], pod_name(view.name, lacking[0])
     if not is_controlled_by(lowest, obj) and not is_terminating(lowest):
         return Wait(f"until {view.ref.argument} has adopted its pods")
-    unready = view.unready(i for i in members if i != lacking[0])
     if lost := [pod_name(view.name, i) for i in members if i > lacking[0] and i not in view.pods]:
         return Stop(
             f"{', '.join(lost)} cannot be recreated until {name} is restarted. If the application tolerates both "
             f"being down: {command_for(Delete(ObjectRef.of(lowest)))}; otherwise abort, which recreates "
             f"{', '.join(lost)} immediately"
         )
-    if unready or is_terminating(lowest):
-        return Wait(
-            f"until {', '.join(unready or [name])} is ready",
-            10 * MINUTE,
-            "pods are restarted one at a time",
-            about=_with_claims(view, unready),
-        )
+    if is_terminating(lowest):
+        return Wait(f"until {name} is ready", 10 * MINUTE, "pods are restarted one at a time", about=(lowest,))
+    if waiting := _until_others_available(view, obj, lacking[0]):
+        return waiting
+    return _restart(view, change, lacking, f"restart {name} with its new volume")
+
+
+def take_volumes_back(view: SetView, obj: Obj, change: "Change") -> Decision | None:
+    """Return the next step of an abort for the pods that have an added volume; None if none has.
+
+    The controller would restart them without asking the members, so this command does, before it lowers the partition.
+    """
+    added = {volume["name"] for volume in change.added}
+    pods = {i: view.pods[i] for i in view.members if i in view.pods}
+    pending = [i for i, pod in pods.items() if any(v["name"] in added for v in pod["spec"].get("volumes") or ())]
+    if not (change.aborting and pending):
+        return None
+    if leaving := [name_of(pods[i]) for i in pending if is_terminating(pods[i])]:
+        return Wait(until_all(leaving, "replaced"), 10 * MINUTE, about=view.pods_named(leaving))
+    if not all(is_controlled_by(pods[i], obj) for i in pending):
+        return Wait(f"until {view.ref.argument} has adopted its pods")
+    # A pod that does not start with the new volume goes first, and waits for no other.
+    pending.sort(key=lambda i: (not view.unready([i]), -i))
+    if not view.unready(pending) and (waiting := _until_others_available(view, obj, pending[0])):
+        return waiting
+    return _restart(view, change, pending, f"restart {view.members[pending[0]]} without the added volume")
+
+
+def _until_others_available(view: SetView, obj: Obj, ordinal: int) -> Wait | None:
+    others = [i for i in view.members if i != ordinal]
+    if unready := view.unready(others):
+        hint = "pods are restarted one at a time"
+        return Wait(until_all(unready, "ready"), 10 * MINUTE, hint, about=_with_claims(view, unready))
     seconds = min_ready_seconds(obj)
-    for ordinal in members:
-        if ordinal != lacking[0] and (left := view.time_until_ready_for(ordinal, seconds)):
-            until = f"until {pod_name(view.name, ordinal)} has been ready for minReadySeconds"
+    for other in others:
+        if left := view.time_until_ready_for(other, seconds):
+            until = f"until {view.members[other]} has been ready for minReadySeconds"
             return Wait(until, 10 * MINUTE + seconds * SECOND, at_least=left)
-    if reason := next(view.dying_claims(lacking[:1]), ""):
+    return None
+
+
+def _restart(view: SetView, change: "Change", pending: Sequence[int], summary: str) -> Ask | Stop:
+    """Return the next step towards restarting the first of the `pending` pods."""
+    if reason := next(view.dying_claims(pending[:1]), None):
         return Stop(reason)
-    restart, pending = Do.delete(f"restart {name} with its new volume", lowest), [view.members[i] for i in lacking]
+    names = [view.members[i] for i in pending]
 
     def gated(group: GroupView) -> Do | Wait | SwitchOver | Stop:
-        gate = Gate(view, group, 10 * MINUTE, change.switchover, pending, ignored=change.ignored)
-        return gate.before_restart(name) or restart
+        gate = Gate(view, group, 10 * MINUTE, change.switchover, names, ignored=change.ignored)
+        return gate.before_restart(names[0]) or Do.delete(summary, view.pods[pending[0]])
 
-    return Ask(gated, queries=True) if change.queries else restart
+    return Ask(gated, queries=change.queries)
 
 
 def _with_claims(view: SetView, names: Collection[str]) -> list[Obj]:
@@ -399,7 +429,7 @@ def decide(view: SetView) -> Decision:
         return growing
     if not has_same_immutable_fields(obj, change.wanted):
         return _replace(view, obj, change)
-    return give_volumes(view, obj, change) or _finish(view, obj, change)
+    return give_volumes(view, obj, change) or take_volumes_back(view, obj, change) or _finish(view, obj, change)
 
 
 def _without_record(view: SetView) -> Decision:
@@ -435,7 +465,7 @@ def _replace(view: SetView, obj: Obj, change: Change) -> Decision:
         return Wait(f"until the rollout of {label} is complete ({rollout})", 10 * MINUTE, hint)
     # Pods that wait for a volume keep lost ones away, until the old StatefulSet is restored.
     is_stuck = any(lacks_volumes(p, obj) for p in view.pods.values())
-    if not is_stuck and (unready := view.unready(ordinals(obj))):
+    if not is_stuck and not (change.aborting and change.added) and (unready := view.unready(ordinals(obj))):
         return Wait(
             until_all(unready, "ready"), 10 * MINUTE, "no pod is replaced while the StatefulSet is being recreated"
         )

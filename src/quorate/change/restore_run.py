@@ -1,7 +1,7 @@
 """Runs a restore test, times it, and records the result in a ConfigMap in the StatefulSet's namespace."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Literal
@@ -14,11 +14,13 @@ from quorate.change.live import raise_not_found
 from quorate.change.restore import Drill, plan_drill, without_velero
 from quorate.change.restored_pod import DRILL, EMPTY, LISTENER, inspection_of, new_object, unverified_volumes
 from quorate.change.trial import causes_of, copy_of, rehearse
+from quorate.engine.lock import LockLost
 from quorate.engine.report import ChangePrinter, input_warnings
 from quorate.engine.runner import MANAGER, Event, Judge, Show, run
+from quorate.engine.session import Proposal, Session
 from quorate.engine.steps import Decision, Do, Done, RefusedError, Stop, Wait, until_all
 from quorate.engine.user_checks import UserChecks
-from quorate.engine.view import SetView, read_view, statefulset_ref
+from quorate.engine.view import SetView, read_view, record_ref, statefulset_ref
 from quorate.inputs.given import Input
 from quorate.kube import Obj, quantity
 from quorate.kube.claims import reclaim_policy, requested_storage
@@ -37,7 +39,6 @@ from quorate.report.formats import Formats
 from quorate.report.output import progress
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter, live_writer
-from quorate.system.signals import interrupted_by_signals
 
 # Removes what tests of restore.py have created, also those that were killed. What was there before is never deleted.
 #
@@ -330,48 +331,67 @@ class RestoreTestRun:
         self.namespace, self.name = given.statefulset()
         self.writer = live_writer(self.cluster, MANAGER)
         self.printer = ChangePrinter("restore-test", [statefulset_ref(self.namespace, self.name)], given, output)
+        self._notes: list[str] = []
+        self._result: Result | None = None
 
     def clean_up(self, *, dry_run: bool) -> int:
-        """Delete what earlier tests have left. Returns the exit code."""
-        if not read_leftovers(self.writer, self.namespace, self.name):
-            return self._end("unneeded", "no restore test has left anything")
-        if dry_run:
-            namespace = restore_namespace(self.namespace, self.name)
-            return self.printer.planned(
-                [f"this would delete namespace {namespace} and the volumes that the test created"]
-            )
-        removed = self._remove()
-        return self._end("done", removed.summary) if isinstance(removed, Done) else self._end("stopped", removed.reason)
+        """Delete what earlier tests have left, also of one that still runs. Returns the exit code."""
+        is_locked = self.given.is_live and self.writer.read(record_ref(self.namespace, self._lock.name))
+        if not (is_locked or read_leftovers(self.writer, self.namespace, self.name)):
+            return self.printer.end("unneeded", "no restore test has left anything")
+        self._notes.append(f"this deletes namespace {self._lock.name} and the volumes that the test created")
+        # The lock would be in the StatefulSet's namespace, which the leftovers may have outlived.
+        locks = [self._lock] if is_locked or self.writer.read(statefulset_ref(self.namespace, self.name)) else []
+        proposal = Proposal(partial(self.printer.note, self._notes), self._remove, locks)
+        return self._execute(lambda: proposal, yes=True, dry_run=dry_run, takes_over=True)
 
     def start(self, *, yes: bool, dry_run: bool) -> int:
-        """Returns the exit code."""
+        """Test the newest backup. Returns the exit code."""
         with progress() as report:
             report(f"reading {self.cluster.source}")
             view = read_view(self.writer, self.namespace, self.name)
             if view.obj is None:
                 raise_not_found(self.given, view.ref)
-            if not template_names(view.obj):
-                return self._end(
-                    "refused", f"{view.ref.argument} has no volumeClaimTemplates, so there is nothing to restore"
-                )
             backup = read_newest_backup(self.writer, view)
-            if backup is None:
-                return self._without_backup(view, dry_run=dry_run)
-            options = self.options
-            try:
-                drill = plan_drill(
-                    self.writer,
-                    view,
-                    backup,
-                    secrets=options.secrets,
-                    test_image=options.test_image,
-                    deadline=options.deadline,
-                    settled=0 if options.check_command else 10 * SECOND,
-                )
-            except RefusedError as error:
-                return self._end("refused", str(error))
-            leftovers = read_leftovers(self.writer, self.namespace, self.name)
+        if not template_names(view.obj):
+            return self.printer.end(
+                "refused", f"{view.ref.argument} has no volumeClaimTemplates, so there is nothing to restore"
+            )
+        if backup is None:
+            return self._execute(partial(self._without_backup, view), yes=True, dry_run=dry_run)
+        return self._execute(partial(self._simulate, view, backup), yes=yes, dry_run=dry_run)
+
+    @property
+    def _lock(self) -> ObjectRef:
+        """Tests of a StatefulSet exclude each other. They only read it, so they keep no change of it waiting."""
+        return ObjectRef("Namespace", self.namespace, restore_namespace(self.namespace, self.name))
+
+    def _execute(self, simulate: Callable[[], Proposal], *, yes: bool, dry_run: bool, takes_over: bool = False) -> int:
+        subjects = [statefulset_ref(self.namespace, self.name)]
+        session = Session(
+            "restore-test", subjects, self.writer, self.printer, resumes=takes_over, is_live=self.given.is_live
+        )
+        outcome = session.execute(simulate, yes=yes, dry_run=dry_run)
+        if self._result is not None:
+            self.printer.data["restoreTest"] = self._result.data()
+            return self.printer.end(self._result.verdict, self._result.summary, self._notes)
+        if outcome.state == "planned":
+            return self.printer.planned(self._notes)
+        return self.printer.end(outcome.state, outcome.message, self._notes)
+
+    def _simulate(self, view: SetView, backup: Backup) -> Proposal:
+        options = self.options
+        with progress() as report:
             report("simulating the restore")
+            drill = plan_drill(
+                self.writer,
+                view,
+                backup,
+                secrets=options.secrets,
+                test_image=options.test_image,
+                deadline=options.deadline,
+                settled=0 if options.check_command else 10 * SECOND,
+            )
             world = copy_of(self.cluster, self.namespace)
             world.serve_volume_snapshots()
             world.settle()
@@ -383,62 +403,58 @@ class RestoreTestRun:
             )
         self.printer.data["plan"] = rehearsal.data()
         if isinstance(rehearsal.result, Stop):
-            return self._end("refused", f"the simulation failed: {rehearsal.result.reason}")
-        age = human_duration(view.now - backup.taken)
-        notes = list(drill.notes)
-        if leftovers:
-            notes.append(f"namespace {drill.namespace} is left from an earlier test, and is deleted first")
+            raise RefusedError(f"the simulation failed: {rehearsal.result.reason}")
+        self._notes += drill.notes
+        if read_leftovers(self.writer, self.namespace, self.name):
+            self._notes.append(f"namespace {drill.namespace} is left from an earlier test, and is deleted first")
         if not options.check_command:
-            notes.append("a pod that starts does not prove that its data is intact: add --check-command")
+            self._notes.append("a pod that starts does not prove that its data is intact: add --check-command")
+        age = human_duration(view.now - backup.taken)
         title = f"Restore test of {view.ref.full_name}: {drill.pod.name} from a backup {age} old, in namespace {drill.namespace}"
-        self.printer.plan(title, rehearsal, tuple(notes))
-        if dry_run:
-            return self.printer.planned(notes)
-        if not yes and not self.printer.ask():
-            return self._end("declined", "Nothing was changed.")
-        if leftovers and isinstance(left := self._remove(), Stop):
-            return self._end("stopped", left.reason)
-        with interrupted_by_signals():
-            return self._perform(drill, backup)
+        return Proposal(
+            partial(self.printer.plan, title, rehearsal, self._notes), partial(self._run, drill, backup), [self._lock]
+        )
 
-    def _perform(self, drill: Drill, backup: Backup) -> int:
-        options, show = self.options, self.printer.step
-        command, timeout = options.check_command, int(options.deadline // SECOND)
-        judge = UserChecks(self.cluster, drill.namespace, (), None, command, timeout) if command else None
-        state, notes = "refused", []
+    def _run(self, drill: Drill, backup: Backup, show: Show) -> Done | Stop:
+        if isinstance(left := self._remove(show), Stop):
+            return left
+        is_own = True
         try:
-            result = perform(drill, backup, self.writer, show, judge)
-            if isinstance(result, Result):
-                if result.ready is None and (causes := causes_of(self.cluster, drill.pod)):
-                    notes.append(causes)
-                notes += self._note(result)
-            elif causes := causes_of(self.cluster, replace(drill.pod, name=LISTENER)):
-                notes.append(causes)
-            if not options.keep and (isinstance(result, Stop) or result.verdict == "failed"):
-                notes.append(f"to inspect the pod, add --keep, then run: {describe('pods', n=drill.namespace)}")
-        except KeyboardInterrupt:
-            state, result = "interrupted", Stop("interrupted")
+            return self._perform(drill, backup, show)
+        except LockLost:
+            is_own = False  # The namespace may be that of the next test by now.
+            raise
         finally:
-            if options.keep:
-                notes.append(
+            if self.options.keep:
+                self._notes.append(
                     f"to inspect it: {describe('pods', n=drill.namespace)}; to delete it: {self.clean_up_command}"
                 )
-            else:
-                left = self._remove()
-                notes.append(left.reason if isinstance(left, Stop) else left.summary)
-        if isinstance(result, Stop):
-            return self._end(state, result.reason, notes)
-        return self._end(result.verdict, result.summary, notes, result)
+            elif is_own:
+                left = self._remove(show)
+                self._notes.append(left.reason if isinstance(left, Stop) else left.summary)
+
+    def _perform(self, drill: Drill, backup: Backup, show: Show) -> Done | Stop:
+        command = self.options.check_command
+        timeout = int(self.options.deadline // SECOND)
+        judge = UserChecks(self.cluster, drill.namespace, (), None, command, timeout) if command else None
+        result = perform(drill, backup, self.writer, show, judge)
+        if isinstance(result, Stop) or result.ready is None:
+            pod = replace(drill.pod, name=LISTENER) if isinstance(result, Stop) else drill.pod
+            self._notes += filter(None, [causes_of(self.cluster, pod)])
+        ended = result if isinstance(result, Stop) else self._record(result, show)
+        if isinstance(ended, Stop) and not self.options.keep:
+            self._notes.append(f"to inspect the pod, add --keep, then run: {describe('pods', n=drill.namespace)}")
+        return ended
 
     @property
     def clean_up_command(self) -> str:
         command = quorate("claims", "restore-test", f"statefulset/{self.name}", n=self.namespace, clean_up=True)
         return str(command.for_cluster(self.given.kubeconfig_options))
 
-    def _remove(self) -> Done | Stop:
+    def _remove(self, show: Show) -> Done | Stop:
         """Delete the objects of restore tests. A Stop says how to retry."""
         try:
-            removed = clean_up(self.writer, self.namespace, self.name, self.printer.step)
+            removed = clean_up(self.writer, self.namespace, self.name, show)
         except KeyboardInterrupt:
             removed = Stop("interrupted")
         except RequestError as error:
@@ -447,28 +463,24 @@ class RestoreTestRun:
             return removed
         return Stop(f"{removed.reason}. Objects of the test may be left; to delete them: {self.clean_up_command}")
 
-    def _without_backup(self, view: SetView, *, dry_run: bool) -> int:
-        result = Result(
+    def _without_backup(self, view: SetView) -> Proposal:
+        self._result = Result(
             view.now,
             "failed",
             f"no backup found: no pod of {view.ref.argument} has a ready VolumeSnapshot of each of its PVCs, and "
             "no completed Velero backup includes them",
         )
-        notes = [f"to list snapshots: {get('volumesnapshots', n=self.namespace)}"]
-        return self._end("failed", result.summary, notes + ([] if dry_run else self._note(result)), result)
+        self._notes.append(f"to list snapshots: {get('volumesnapshots', n=self.namespace)}")
+        return Proposal(lambda: None, partial(self._record, self._result))
 
-    def _note(self, result: Result) -> list[str]:
-        """Record the result in the cluster. Returns why that failed."""
+    def _record(self, result: Result, show: Show) -> Done | Stop:
+        """Keep the result for the report, and in the cluster."""
+        self._result = result
         try:
-            record_result(self.writer, self.namespace, self.name, result, self.printer.step)
+            record_result(self.writer, self.namespace, self.name, result, show)
         except RequestError as error:
-            return [f"the result could not be recorded in configmap/{HISTORY}: {error}"]
-        return []
-
-    def _end(self, state: str, text: str, notes: Sequence[str] = (), result: Result | None = None) -> int:
-        if result is not None:
-            self.printer.data["restoreTest"] = result.data()
-        return self.printer.end(state, text, notes)
+            self._notes.append(f"the result could not be recorded in configmap/{HISTORY}: {error}")
+        return Stop(result.summary) if result.verdict == "failed" else Done(result.summary)
 
 
 def _rehearsed(drill: Drill, backup: Backup, writer: ClusterWriter, show: Show, view: SetView) -> Done | Stop:

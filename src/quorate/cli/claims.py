@@ -60,7 +60,7 @@ def claims(given: Input, everything: bool, price: float, output: str) -> int:
 @change_options(asks=False)
 def mark(given: Input, keep_for: int, yes: bool, dry_run: bool, output: str) -> int:
     """Annotate unused PVCs with the date after which they may be deleted."""
-    from quorate.change.claims import ClaimChange
+    from quorate.change.live_claims import ClaimChange
 
     return ClaimChange("mark", given, output, dry_run=dry_run).mark(keep_for)
 
@@ -69,7 +69,7 @@ def mark(given: Input, keep_for: int, yes: bool, dry_run: bool, output: str) -> 
 @change_options(asks=False)
 def unmark(given: Input, yes: bool, dry_run: bool, output: str) -> int:
     """Remove the annotation of mark."""
-    from quorate.change.claims import ClaimChange
+    from quorate.change.live_claims import ClaimChange
 
     return ClaimChange("unmark", given, output, dry_run=dry_run).mark(None)
 
@@ -78,7 +78,7 @@ def unmark(given: Input, yes: bool, dry_run: bool, output: str) -> int:
 @change_options(asks=False)
 def backup(given: Input, yes: bool, dry_run: bool, output: str) -> int:
     """Take a VolumeSnapshot of each PVC that survives its deletion."""
-    from quorate.change.claims import ClaimChange
+    from quorate.change.live_claims import ClaimChange
 
     return ClaimChange("backup", given, output, dry_run=dry_run).back_up()
 
@@ -88,10 +88,11 @@ def backup(given: Input, yes: bool, dry_run: bool, output: str) -> int:
 @change_options()
 def delete(given: Input, no_backup: bool, yes: bool, dry_run: bool, output: str) -> int:
     """Back up and delete unused PVCs, or delete Released volumes, after showing what is lost."""
-    from quorate.change.claims import VOLUME, ClaimChange, delete_volumes
+    from quorate.change.claims import VOLUME
+    from quorate.change.live_claims import ClaimChange, VolumeDeletion
 
     if any(target.kind == VOLUME for target in given.targets):
-        return delete_volumes(given, output, yes=yes, dry_run=dry_run)
+        return VolumeDeletion(given, output, dry_run=dry_run).delete(yes=yes)
     return ClaimChange("delete", given, output, dry_run=dry_run).delete(yes=yes, with_backup=not no_backup)
 
 
