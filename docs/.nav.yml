@@ -40,6 +40,7 @@ nav:
       - concepts/results.md
       - concepts/simulated-and-measured.md
       - concepts/predicted-and-observed.md
+      - concepts/changes.md
       - concepts/upgrades.md
       - concepts/permissions.md
       - concepts/api-requests.md

@@ -125,7 +125,7 @@ def test_the_user_is_asked(
     monkeypatch.setattr("builtins.input", lambda: answer)
     ended, out, _ = run("--fix")
     assert ended == code
-    assert f"Apply these changes to {cluster.url} (context quorate)? [y/N]" in out
+    assert f"Apply this plan to {cluster.url} (context quorate)? [y/N]" in out
     assert ("Nothing was changed" in out) == bool(code)
 
 
@@ -216,12 +216,9 @@ def test_a_remedy_by_name(cluster: Cluster, run: Run) -> None:
     assert scaled["spec"]["replicas"] == 5
     assert "quorate-fix" in {m["manager"] for m in scaled["metadata"]["managedFields"]}
     code, out, _ = run("--fix", "--yes", "--remedy", "scale", "--param", "to=1")
+    assert code == 2 and "would be down together, and the group can lose 2" in " ".join(out.split())
+    code, out, _ = run("--fix", "--yes", "--no-exec", "--remedy", "scale", "--param", "to=1")
     assert code == 2 and "majority is 3" in out
-    node = (cluster.get("pod/web-0") or {})["spec"]["nodeName"]
-    # This etcd has no volumes, so the evicted member would say that it cannot rejoin.
-    code, out, _ = run("--fix", "--yes", "--no-exec", "--remedy", "drain", target=f"node/{node}")
-    assert code == 0, out
-    assert (cluster.get("pod/web-0") or {})["spec"]["nodeName"] != node
 
 
 def test_a_remedy_reads_the_lists_that_the_diagnosis_has_spared(cluster: Cluster, run: Run) -> None:

@@ -1,6 +1,7 @@
 """What a plan says about the members, and when their answers refuse a change."""
 
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 import pytest
@@ -85,3 +86,28 @@ def test_a_problem_that_costs_data_cannot_be_ignored() -> None:
     group = Group()
     with pytest.raises(UsageError, match="expected one of quota-full"):
         ask_first(group.reader, view(group.world), MemberOptions(ignore_problem=["split-brain"]))
+
+
+class WithCheck(MemberOptions):
+    has_checks = True
+
+
+@pytest.mark.parametrize("image", ["etcd:v3.6.5", "apache/kafka:4.1.0", "cassandra:5.0", "opensearch:3.6.0"])
+def test_replicated_software_that_cannot_be_asked_needs_no_exec_or_a_check(image: str) -> None:
+    group = Group(image=image, false=DENIED)
+    ask = partial(ask_first, group.reader, view(group.world))
+    with pytest.raises(RefusedError, match="add --no-exec"):
+        ask(MemberOptions())
+    assert not ask(MemberOptions(exec=False)).fields["queries"]
+    assert ask(WithCheck()).fields["needs_checks"]
+    assert "only with --no-exec" in ask(MemberOptions(), is_live=False).notes[0]
+    begun_with_check = Recorded(queries=False, switchover=True, needs_checks=True)
+    with pytest.raises(RefusedError):
+        ask(MemberOptions(), begun_with_check)
+    assert not ask(MemberOptions(exec=False), begun_with_check).fields["needs_checks"]
+
+
+@pytest.mark.parametrize(("image", "replicas"), [("apache/kafka:4.1.0", 1), ("nginx:1.29", 3), ("memcached:1.6", 3)])
+def test_single_servers_and_stateless_pods_need_neither(image: str, replicas: int) -> None:
+    group = Group(image=image, replicas=replicas, false=DENIED)
+    assert not ask_first(group.reader, view(group.world), MemberOptions()).fields["queries"]

@@ -216,10 +216,9 @@ def _fix(given: Input, request: DiagnosisRequest, options: Options) -> int:
     to_fix = FixRequest(
         request, options.remedy or "", dict(options.parameters), options.yes, options.dry_run, options.timeout
     )
-    where = f"{cluster.source} (context {cluster.context})" if cluster.context else cluster.source
-    printer = FixPrinter(where, asks_user=not (options.yes or options.dry_run), err=options.output != "text")
+    printer = FixPrinter(cluster, err=options.output != "text")
     results = []
-    for result in fix_each(live_target(cluster), to_fix, printer.agree, printer.done):
+    for result in fix_each(live_target(cluster), to_fix, printer):
         results.append(result)
         if options.output == "text":
             printer.end(result)

@@ -39,13 +39,12 @@ from quorate.cli.parsing import (
 )
 from quorate.errors import UsageError
 from quorate.model.command import Command, kubectl
-from quorate.report.output import confirm, echo, print_document, progress, warn
+from quorate.report.output import echo, progress
 from quorate.system.memory import long_lived
 
 if TYPE_CHECKING:
     from quorate.inputs.given import Input
     from quorate.rehearse.api import Choice, Rehearsal, RehearsalOptions
-    from quorate.rehearse.live.journal import Journal
     from quorate.rehearse.live.result import LiveRehearsal
     from quorate.report.formats import Formats
 
@@ -302,15 +301,15 @@ def _live(given: Input, options: RehearsalOptions, chosen: dict[str, Any]) -> tu
     from quorate.rehearse.api import FAIL_ON, plan_live
     from quorate.rehearse.live.game_day import LiveOptions
     from quorate.rehearse.live.report import live_formats, plan_document
+    from quorate.rehearse.live.session import restore_leftovers, run_game_day
     from quorate.rehearse.live.start import journal_for
-    from quorate.system.signals import interrupted_by_signals
 
     check_consent(yes=chosen["yes"], dry_run=chosen["dry_run"])
     refuse_if(min(chosen["max_sleep"], chosen["timeout"]) < 1_000_000, "--max-sleep and --timeout must be at least 1s")
     live = LiveOptions(**{name: chosen[name] for name in LIVE_ONLY[2:] if chosen[name]})
     journal = journal_for(given, live, chosen["dry_run"])
     if journal.exists:
-        _restore(journal, chosen)
+        restore_leftovers(journal, yes=chosen["yes"], dry_run=chosen["dry_run"])
     with progress() as on_progress:
         game_day = plan_live(given, journal, options, live, on_progress)
     plan = game_day.rehearsal
@@ -318,25 +317,8 @@ def _live(given: Input, options: RehearsalOptions, chosen: dict[str, Any]) -> tu
         return replace(live_formats(plan, ()), exit_code=0, document=lambda _: plan_document(plan)), None
     if all(one.skipped for one in plan.drills):
         return live_formats(plan, ()), None
-    print_document(plan_document(plan), err=True)
-    refuse_if(not (chosen["yes"] or confirm("Run these drills for real?", err=True)), "nothing was changed")
-    with interrupted_by_signals(), progress() as game_day.on_progress:
-        result = game_day.run()
+    result = run_game_day(game_day, yes=chosen["yes"])
     return live_formats(result, FAIL_ON[chosen["fail_on"]]), result
-
-
-def _restore(journal: Journal, chosen: dict[str, Any]) -> None:
-    """Raises UsageError unless all is restored."""
-    refuse_if(
-        chosen["dry_run"], "another rehearsal is running. If it was killed, a call without --dry-run undoes its changes"
-    )
-    with progress() as on_progress, journal.held(on_progress):
-        for change in journal.changes:
-            echo(f"An earlier rehearsal has left {change.text}.", err=True)
-        refuse_if(journal.changes and not (chosen["yes"] or confirm("Undo that?", err=True)), "that is still in place")
-        journal.restore()
-    warn(*journal.warnings)
-    refuse_if(journal.left, f"cannot undo {'; '.join(journal.left)}")
 
 
 def _description(given: Input, chosen: dict[str, Any]) -> Formats:

@@ -1,7 +1,7 @@
 """Faults of a world are diagnosed, fixed and verified; and the reasons for which a fix is refused."""
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
 
@@ -11,10 +11,11 @@ from scenarios.cluster import NAMESPACE, ScenarioCluster
 from scenarios.targets import parse_target
 
 from quorate.diagnose.diagnosing import diagnose_world
-from quorate.diagnose.fixing.executor import FixResult, Plan
+from quorate.diagnose.fixing.plan import FixResult
 from quorate.diagnose.fixing.session import FixRequest, FixTarget, fix, fix_each
 from quorate.diagnose.report.fixing import FixPrinter, fix_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
+from quorate.inputs.simulation import simulated_members
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.model.fix import Delete
 from quorate.model.status.health import NO_PROBLEM
@@ -28,7 +29,25 @@ STS, DEPLOY, CLAIMS = "statefulsets.apps", "deployments.apps", "persistentvolume
 
 
 def world_target(world: World) -> FixTarget:
-    return FixTarget(partial(diagnose_world, world), ClusterWriter(WorldTransport(world)))
+    return FixTarget(partial(diagnose_world, world), ClusterWriter(WorldTransport(world)), simulated_members(world))
+
+
+@dataclass
+class User:
+    """A console whose `agree` sees each plan."""
+
+    agree: Callable[[FixResult], bool] = lambda _: True
+    answer: bool = False
+
+    def show_plan(self, result: FixResult) -> None:
+        self.answer = self.agree(result)
+
+    def ask(self) -> bool:
+        return self.answer
+
+    def step(self, event: Any) -> None: ...
+
+    def note(self, notes: Any) -> None: ...
 
 
 @pytest.fixture
@@ -61,7 +80,9 @@ def repair(
     request = question(target)
     given = {k.replace("__", ".").replace("_", "-"): v for k, v in values.items()}
     return fix(
-        world_target(cluster.world), FixRequest(request, remedy, given, yes=yes, dry_run=dry_run, within=within), agree
+        world_target(cluster.world),
+        FixRequest(request, remedy, given, yes=yes, dry_run=dry_run, within=within),
+        User(agree),
     )
 
 
@@ -167,62 +188,6 @@ def test_the_workload_is_healthy_afterwards(cluster: ScenarioCluster, case: FixC
 # -- remedies that the user names
 
 
-def test_drain(cluster: ScenarioCluster) -> None:
-    name = cluster.statefulset(claims=False)
-    cluster.create(
-        "poddisruptionbudgets.policy",
-        "policy/v1",
-        "PodDisruptionBudget",
-        name,
-        {"maxUnavailable": 1, "selector": {"matchLabels": {"app": name}}},
-    )
-    cluster.run(5 * SECOND)
-    node = cluster.pods(name)[0]["spec"]["nodeName"]
-    result = repair(cluster, f"node/{node}", "drain")
-    assert result.state == "fixed", result.message
-    assert verbs(result)[0] == "patch" and "evict" in verbs(result)
-    assert all(p["spec"]["nodeName"] != node for p in cluster.pods(name))
-    back = repair(cluster, f"sts/{name}", "uncordon", node=node)
-    assert back.state == "fixed" and not cluster.get("nodes", node, "")["spec"].get("unschedulable")
-
-
-def test_a_drain_waits_for_the_majority(cluster: ScenarioCluster) -> None:
-    """Two of three members on one node without a budget: the second is evicted after the first is ready again."""
-    name = cluster.statefulset(claims=False, annotations={"ready_after": "40s"}, wait=False)
-    cluster.run(4 * MINUTE)
-    nodes = [p["spec"]["nodeName"] for p in cluster.pods(name)]
-    for node in {n["metadata"]["name"] for n in cluster.client.list("nodes")} - {nodes[0]}:
-        cluster.edit("nodes", node, lambda o: o["spec"].update(unschedulable=True), "")
-    for pod in cluster.pods(name)[1:]:
-        cluster.client.delete("pods", NAMESPACE, pod["metadata"]["name"])
-        cluster.run(4 * MINUTE)
-    assert {p["spec"]["nodeName"] for p in cluster.pods(name)} == {nodes[0]}
-    for node in {n["metadata"]["name"] for n in cluster.client.list("nodes")} - {nodes[0]}:
-        cluster.edit("nodes", node, lambda o: o["spec"].update(unschedulable=None), "")
-    watcher = Majority(cluster, name)
-    result = repair(cluster, f"node/{nodes[0]}", "drain", within=HOUR)
-    assert result.state == "fixed", result.message
-    assert watcher.least == 2
-    assert all(p["spec"]["nodeName"] != nodes[0] for p in cluster.pods(name))
-
-
-class Majority:
-    """Records the smallest number of ready pods."""
-
-    def __init__(self, cluster: ScenarioCluster, name: str) -> None:
-        self.cluster, self.name, self.least = cluster, name, 99
-        cluster.world.subscribe(self.on_change)
-
-    def on_change(self, change: Any) -> None:
-        ready = [
-            p
-            for p in self.cluster.pods(self.name)
-            if not p["metadata"].get("deletionTimestamp")
-            and any(c["type"] == "Ready" and c["status"] == "True" for c in p["status"].get("conditions") or ())
-        ]
-        self.least = min(self.least, len(ready))
-
-
 def test_resources(cluster: ScenarioCluster) -> None:
     target = of_cause("crash-out-of-memory")(cluster)
     assert "specify the resources of app" in repair(cluster, target).message
@@ -269,7 +234,7 @@ def test_what_a_new_replica_claims_is_changed_by_recreating(cluster: ScenarioClu
     advice = next(risk for risk in report(shown)["plan"]["risks"] if "--remedy recreate" in risk)
     field, _, size = advice.partition("--param ")[2].partition("=")
     place = world_target(cluster.world)
-    result = fix(place, FixRequest(question(f"sts/{name}"), "recreate", {field: size}, yes=True), lambda _: True)
+    result = fix(place, FixRequest(question(f"sts/{name}"), "recreate", {field: size}, yes=True), User())
     assert result.state == "fixed", result.message
     assert repair(cluster, f"sts/{name}", "scale", to="4").state == "fixed"
     sizes = [cluster.get(CLAIMS, f"data-{name}-{i}")["spec"]["resources"]["requests"]["storage"] for i in (0, 3)]
@@ -308,6 +273,8 @@ def test_evict_and_cordon(cluster: ScenarioCluster) -> None:
     assert repair(cluster, "node/node-0", "cordon").state in ("fixed", "refused")
     assert repair(cluster, f"sts/{name}", "cordon", node="node-1").state == "fixed"
     assert cluster.get("nodes", "node-1", "")["spec"]["unschedulable"] is True
+    assert repair(cluster, f"sts/{name}", "uncordon", node="node-1").state == "fixed"
+    assert not cluster.get("nodes", "node-1", "")["spec"].get("unschedulable")
 
 
 # -- orphan claims
@@ -323,17 +290,10 @@ def scaled_down(cluster: ScenarioCluster) -> str:
 def test_deleting_an_orphan_claim_requires_yes(cluster: ScenarioCluster) -> None:
     name = scaled_down(cluster)
     claim = f"data-{name}-2"
-    fixes: list[Plan] = []
-
-    def agree(shown: FixResult) -> bool:
-        assert shown.fix is not None
-        fixes.append(shown.fix)
-        return True
-
     request = question(f"sts/{name}")
-    result = fix(world_target(cluster.world), FixRequest(request, "remove-claim", {"claim": claim}), agree)
+    result = fix(world_target(cluster.world), FixRequest(request, "remove-claim", {"claim": claim}), User())
     assert result.state == "refused" and "--yes" in result.message, "agreeing at the prompt is not enough"
-    assert any("holds 1Gi" in fact for fact in fixes[0].facts)
+    assert any("holds 1Gi" in fact for fact in result.fix.facts)
     assert cluster.get(CLAIMS, claim)
     result = repair(cluster, f"sts/{name}", "remove-claim", claim=claim)
     assert result.state == "fixed", result.message
@@ -398,7 +358,7 @@ def stopped(result: FixResult, message: str) -> None:
 
 def test_a_refusal_is_a_few_short_lines(cluster: ScenarioCluster, capsys: pytest.CaptureFixture[str]) -> None:
     result = repair(cluster, of_cause("node-lost")(cluster))
-    FixPrinter("", asks_user=False, err=False).end(result)
+    FixPrinter(None, err=False).end(result)
     left, reason, by_hand, *commands = capsys.readouterr().out.splitlines()
     assert left == f"{result.label} was not changed: {result.headline}"
     assert reason == "  no remedy for node-lost can be run automatically"
@@ -449,8 +409,6 @@ def test_the_budget(cluster: ScenarioCluster) -> None:
             repair(cluster, f"sts/{name}", remedy, pod=f"{name}-0"),
             f"PodDisruptionBudget {name} allows no disruption now",
         )
-    node = cluster.pods(name)[0]["spec"]["nodeName"]
-    stopped(repair(cluster, f"node/{node}", "drain"), "never allows")
 
 
 def test_an_operator(cluster: ScenarioCluster) -> None:
@@ -560,26 +518,32 @@ class DeletesThen(ClusterWriter):
 
     def send(self, do: Any, uid: str, version: str, dry_run: bool) -> Obj:
         answer = super().send(do, uid, version, dry_run)
-        if isinstance(do, Delete) and not dry_run:
+        if isinstance(do, Delete) and do.ref.kind == "StatefulSet" and not dry_run:
             raise self.error
         return answer
 
 
-@pytest.mark.parametrize(
-    "error", [KeyboardInterrupt(), RequestError("it connection timed out")], ids=["Ctrl-C", "lost"]
-)
+def test_a_set_is_recreated_although_the_response_to_its_deletion_is_lost(cluster: ScenarioCluster) -> None:
+    name = cluster.statefulset()
+    world = world_target(cluster.world)
+    target = replace(world, writer=DeletesThen(world.writer, RequestError("the connection timed out")))
+    request = FixRequest(question(f"sts/{name}"), "recreate", {"spec.podManagementPolicy": "Parallel"}, yes=True)
+    assert fix(target, request, User()).state == "fixed"
+    assert cluster.get(STS, name)["spec"]["podManagementPolicy"] == "Parallel"
+
+
 def test_the_manifest_of_a_deleted_set_is_never_lost(
-    cluster: ScenarioCluster, capsys: pytest.CaptureFixture[str], error: BaseException
+    cluster: ScenarioCluster, capsys: pytest.CaptureFixture[str]
 ) -> None:
     name = cluster.statefulset()
     world = world_target(cluster.world)
     assert isinstance(world.writer, ClusterWriter)
-    target = FixTarget(world.diagnose, DeletesThen(world.writer, error))
+    target = replace(world, writer=DeletesThen(world.writer, KeyboardInterrupt()))
     request = FixRequest(question(f"sts/{name}"), "recreate", {"spec.podManagementPolicy": "Parallel"}, yes=True)
-    result = fix(target, request, lambda _: True)
+    result = fix(target, request, User())
     assert result.state == "partly" and "(the server may have done it)" in result.message
     assert report(result)["steps"][-1]["manifest"]["metadata"]["name"] == name
-    FixPrinter("", asks_user=False, err=False).end(result)
+    FixPrinter(None, err=False).end(result)
     out = capsys.readouterr().out
     assert "Nothing was changed" not in out and "podManagementPolicy: Parallel" in out
 
@@ -604,7 +568,7 @@ def test_one_at_a_time(cluster: ScenarioCluster) -> None:
     bad_update(cluster)
     bad_deployment(cluster)
     request = DiagnosisRequest((), NAMESPACE)
-    result = fix(world_target(cluster.world), FixRequest(request, yes=True), lambda shown: True)
+    result = fix(world_target(cluster.world), FixRequest(request, yes=True), User())
     stopped(result, "one workload at a time")
 
 
@@ -618,7 +582,7 @@ def test_independent_causes_are_fixed_one_after_the_other(cluster: ScenarioClust
         offered.append(shown.kind)
         return len(offered) > 1
 
-    results = list(fix_each(world_target(cluster.world), FixRequest(DiagnosisRequest((), NAMESPACE)), agree))
+    results = list(fix_each(world_target(cluster.world), FixRequest(DiagnosisRequest((), NAMESPACE)), User(agree)))
     assert [r.kind for r in results] == offered and {*offered} == {"StatefulSet", "Deployment"}
     assert [r.state for r in results] == ["declined", "fixed"]
     assert [r["state"] for r in fix_formats(results).envelope()["fixes"]] == ["declined", "fixed"]
@@ -641,7 +605,7 @@ def test_independent_causes_are_fixed_one_after_the_other(cluster: ScenarioClust
         ("delete-pod", {"pod": "db-9"}, "has no pod db-9"),
         ("delete-pod", {}, "specify the Pod"),
         ("uncordon", {"node": "node-9"}, "does not exist"),
-        ("drain", {}, "specify the Node"),
+        ("drain", {}, "quorate drain NODE"),
         ("expand", {"claim": "data-db-0", "size": "1Gi"}, "cannot shrink"),
         ("recreate", {}, "specify the change"),
         ("recreate", {"spec.selector.matchLabels.app": "x"}, "would be orphaned"),
@@ -660,7 +624,7 @@ def test_impossible_remedies_are_explained(
     name = cluster.statefulset()
     before = cluster.world.store.revision
     request = question(f"sts/{name}")
-    result = fix(world_target(cluster.world), FixRequest(request, remedy, values, yes=True), lambda shown: True)
+    result = fix(world_target(cluster.world), FixRequest(request, remedy, values, yes=True), User())
     stopped(result, message)
     assert cluster.world.store.revision == before
 
@@ -688,9 +652,9 @@ def test_nothing_is_written_without_consent(cluster: ScenarioCluster, dry_run: b
     target = bad_update(cluster)
     line = RecordingTransport(cluster)
     request = question(target)
-    place = FixTarget(world_target(cluster.world).diagnose, ClusterWriter(line))
+    place = replace(world_target(cluster.world), writer=ClusterWriter(line))
     before = cluster.world.store.revision
-    result = fix(place, FixRequest(request, dry_run=dry_run), lambda shown: False)
+    result = fix(place, FixRequest(request, dry_run=dry_run), User(lambda _: False))
     assert result.state == ("planned" if dry_run else "declined") and result.exit_code == 1
     written = [h for h in line.requests if h[0] != "GET"]
     assert written and all(dry for _, _, dry in written)
@@ -711,7 +675,7 @@ def test_a_server_that_does_not_answer_for_a_while_is_asked_again(cluster: Scena
         return target.diagnose(request)
 
     request = FixRequest(question(bad_parallel(cluster)), yes=True)
-    result = fix(FixTarget(diagnose, target.writer), request, lambda _: True)
+    result = fix(replace(target, diagnose=diagnose), request, User())
     assert result.state == "fixed" and calls > 2
 
 

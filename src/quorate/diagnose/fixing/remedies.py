@@ -1,4 +1,4 @@
-"""The remedies of --fix. Each only plans, and raises RemedyError if it does not apply: executor.py executes."""
+"""The remedies of --fix. Each only plans, and raises RemedyError if it does not apply: the engine executes."""
 
 from collections.abc import Callable, Collection, Iterator
 from contextlib import suppress
@@ -7,11 +7,11 @@ from functools import reduce
 from typing import Any
 
 from quorate.checks.misconfigurations import PUBLISH
-from quorate.checks.resources import AUTOSCALERS, BUDGETS, CLASSES, VOLUMES
+from quorate.checks.resources import AUTOSCALERS, CLASSES, VOLUMES
 from quorate.diagnose.advice.following import come_back_unchanged, reached_too_late
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.cluster.autoscaling import target_of
-from quorate.diagnose.fixing.executor import SERVER_FIELDS, MissingValueError, Plan, PlanStep, RemedyError
+from quorate.diagnose.fixing.plan import SERVER_FIELDS, MissingValueError, Plan, PlanStep, RemedyError
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.rollouts import (
     KINDS_WITH_REVISIONS,
@@ -21,16 +21,13 @@ from quorate.diagnose.rollouts import (
     template_of,
     undo_patch,
 )
-from quorate.diagnose.workload import REVISION_RESOURCES, Revision, pods_on
+from quorate.diagnose.workload import REVISION_RESOURCES, Revision
 from quorate.kube import Obj, go_yaml
 from quorate.kube.claims import reclaim_policy, requested_storage, storage_class_name, volume_name
-from quorate.kube.indexer import key_of
 from quorate.kube.objects import (
-    annotations_of,
     containers_in,
     controller_of,
     field_at,
-    key_text,
     label_of,
     metadata_of,
     name_of,
@@ -40,10 +37,9 @@ from quorate.kube.objects import (
     status_of,
     without,
 )
-from quorate.kube.pod import claim_names, condition, is_active, is_terminating
+from quorate.kube.pod import claim_names, condition, is_terminating
 from quorate.kube.quantity import add, compare, parse
 from quorate.kube.quota import usage
-from quorate.kube.selectors import selector
 from quorate.kube.stateful_sets import claim_templates, ordinals
 from quorate.model.evidence import ListRequest
 from quorate.model.external_owners import managed_fields_of
@@ -507,7 +503,7 @@ def _drift(case: Case) -> Plan:
     for pod in pods:
         ref, older = ObjectRef.of(pod.pod), f"of the older revision {case.hash_of(pod)}"
         if pod.is_healthy:
-            steps.append(PlanStep(f"evict {pod.name}, {older}", Evict(ref), pod.pod, wait_for_budget=True))
+            steps.append(PlanStep(f"evict {pod.name}, {older}", Evict(ref), pod.pod, waits_for_gate=True))
         else:
             steps.append(
                 PlanStep(f"delete {pod.name}: it is not ready, and {older}", Delete(ref), pod.pod, unready=True)
@@ -516,7 +512,7 @@ def _drift(case: Case) -> Plan:
             uid = str(pod.pod["metadata"].get("uid") or "")
             steps.append(PlanStep(f"wait until {pod.name} is replaced and ready", Wait(ref, "replaced", uid)))
     summary = f"replace {names(pods)} of {case.resource}, one at a time"
-    return Plan(summary, tuple(steps), ("check that the members are in sync: the fix only waits until they are ready",))
+    return Plan(summary, tuple(steps), ("the new template is not verified beyond the health of each new pod",))
 
 
 @_remedy(pod="its name")
@@ -549,66 +545,6 @@ def _uncordon(case: Case, context: RemedyContext) -> Plan:
     return Plan.of(
         f"uncordon {name}", cordon(name, False), node, "it may be cordoned because it is broken or under maintenance"
     )
-
-
-@_remedy(
-    node="its name",
-    emptydir="yes: the contents of emptyDir volumes may be lost",
-    needs=(NODES, ListRequest("pods", "everywhere"), ListRequest(BUDGETS, "everywhere")),
-)
-def _drain(case: Case, context: RemedyContext) -> Plan:
-    """Drain a node."""
-    node = context.object("Node", "node")
-    name = name_of(node)
-    for resource in ("pods", BUDGETS):
-        if not case.evidence.was_read(resource):
-            raise RemedyError(
-                f"{resource} of all namespaces could not be read, so it is not known which pods may leave {name}"
-            )
-    evicted = [p for p in pods_on(case.evidence, name) if _goes(p)]
-    for pod in evicted:
-        _refuse(case, pod, str(context.parameters.get("emptydir") or "no"))
-    steps: list[PlanStep] = []
-    if not node["spec"].get("unschedulable"):
-        steps.append(PlanStep(f"cordon {name}", cordon(name), node))
-    for pod in sorted(evicted, key=key_of):
-        meta, ref = pod["metadata"], ObjectRef.of(pod)
-        steps.append(PlanStep(f"evict {key_text(pod)}", Evict(ref), pod, wait_for_budget=True))
-        steps.append(PlanStep(f"wait until {meta['name']} has left {name}", Wait(ref, "gone", meta["uid"])))
-    if not steps:
-        raise RemedyError(f"{name} is cordoned, and no pod is left on it that a drain would evict")
-    return Plan(
-        f"drain {name}: {plural(len(evicted), 'pod')}",
-        tuple(steps),
-        (
-            "the node stays cordoned until you uncordon it",
-            "pods whose volumes are on this node cannot start anywhere else",
-        ),
-    )
-
-
-def _goes(pod: Obj) -> bool:
-    is_daemon = (controller_of(pod) or {}).get("kind") == "DaemonSet"
-    return is_active(pod) and not is_daemon and "kubernetes.io/config.mirror" not in annotations_of(pod)
-
-
-def _refuse(case: Case, pod: Obj, emptydir: str) -> None:
-    """Raise RemedyError if an eviction would lose data, or if a PDB never allows it."""
-    meta, pod_name = pod["metadata"], key_text(pod)
-    if controller_of(pod) is None:
-        raise RemedyError(f"pod {pod_name} has no controller: after an eviction it is not re-created")
-    if emptydir != "yes" and any(v.get("emptyDir") is not None for v in pod["spec"].get("volumes") or ()):
-        raise RemedyError(
-            f"pod {pod_name} has an emptyDir volume, whose contents would be lost: allow it with --param emptydir=yes"
-        )
-    for budget in case.evidence.list(BUDGETS, meta["namespace"]):
-        status = status_of(budget)
-        expected, required = int(status.get("expectedPods") or 0), int(status.get("desiredHealthy") or 0)
-        if 0 < expected <= required and selector(spec_of(budget).get("selector")).matches(meta.get("labels")):
-            raise RemedyError(
-                f"PDB {name_of(budget)} of {meta['namespace']} never allows an eviction of {meta['name']}: it requires "
-                f"{required} of {expected} pods"
-            )
 
 
 @_remedy(budget="its name")
@@ -704,7 +640,7 @@ def _expand(case: Case, context: RemedyContext) -> Plan:
         raise RemedyError(f"PVC {name} already requests {present}: a PVC cannot shrink")
     summary = f"expand PVC {name} from {present} to {size}"
     body = {"spec": {"resources": {"requests": {"storage": size}}}}
-    risks = ["a PVC cannot shrink again, and a larger one costs more"]
+    risks = ["a larger volume costs more"]
     templates = map(name_of, case.spec.get("volumeClaimTemplates") or ())
     if made_from := next((t for t in templates if name.startswith(f"{t}-{case.name}-")), None):
         field = f"spec.volumeClaimTemplates.{made_from}.spec.resources.requests.storage"
@@ -712,7 +648,7 @@ def _expand(case: Case, context: RemedyContext) -> Plan:
             f"the template of {case.resource} keeps the old size for new replicas: change it afterwards with --remedy recreate "
             f"--param {field}={size}"
         )
-    return Plan.of(summary, Patch(ObjectRef.of(claim), body), claim, *risks)
+    return Plan.of(summary, Patch(ObjectRef.of(claim), body), claim, *risks, irreversible="a PVC cannot shrink")
 
 
 @_remedy(
@@ -739,7 +675,7 @@ def _remove_claim(case: Case, context: RemedyContext) -> Plan:
     risk = "its volume is kept (Retain), released and not bound to a PVC"
     if reclaim_policy(volume or {"spec": {}}) != "Retain":
         risk = f"its volume {volume_name(claim) or '(none)'} is deleted with it: the data is permanently lost"
-    plan = Plan.of(f"delete PVC {name}", Delete(ObjectRef.of(claim)), claim, risk)
+    plan = Plan.of(f"delete PVC {name}", Delete(ObjectRef.of(claim)), claim, risk, irreversible="the PVC is deleted")
     return replace(plan, facts=_holds(claim, volume), needs_yes=True)
 
 

@@ -2,41 +2,45 @@
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any
+from typing import Any, Protocol
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosing import diagnose_cluster
 from quorate.diagnose.diagnosis import Diagnosis
-from quorate.diagnose.fixing.executor import (
+from quorate.diagnose.fixing.plan import (
     CLAIMS,
     FixResult,
     MissingValueError,
     Plan,
     PlanStep,
     RemedyError,
-    StepResult,
-    execute,
     forbidden_reason,
-    preview,
 )
 from quorate.diagnose.fixing.remedies import REMEDIES, RemedyKind, remedies_for
+from quorate.diagnose.fixing.steps import FixSteps
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.shared_causes import independent
 from quorate.diagnose.target import identify
 from quorate.diagnose.workload import ALONE, KINDS
+from quorate.engine.session import Console, Proposal, Session
+from quorate.engine.steps import RefusedError
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.objects import WORKLOADS, controller_of, namespace_of
+from quorate.kube.pod import claim_names
 from quorate.kube.suggestions import nearest
 from quorate.model.command import command
+from quorate.model.discovery import application_of
 from quorate.model.evidence import Evidence, ListRequest
 from quorate.model.external_owners import Owner, helm_release, owner_of_object
-from quorate.model.fix import Evict, Wait
+from quorate.model.fix import Evict, ObjectRef, Wait
 from quorate.model.kubectl import shell_lines
 from quorate.model.target import Target, TargetError
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.cluster.writer import ClusterWriter, live_writer
+from quorate.sources.members import Members
 
 Values = dict[str, str]
 
@@ -64,6 +68,8 @@ def choose(case: Case, finding: Hypothesis, values: Values) -> Plan:
 
 def remedy_named(name: str) -> RemedyKind:
     """Return the remedy. Raises RemedyError if there is none of that name."""
+    if name == "drain":
+        raise RemedyError("draining is a command of its own: quorate drain NODE")
     if name not in REMEDIES:
         raise RemedyError(f"no such remedy: {name} ({', '.join(nearest(name, REMEDIES) or sorted(REMEDIES))})")
     return REMEDIES[name]
@@ -207,8 +213,10 @@ def _read_more(evidence: Evidence, writer: ClusterWriter, needs: Iterable[ListRe
     return replace(evidence, read=frozenset(resources), within={}, partly=frozenset())
 
 
-Agree = Callable[[FixResult], bool]
-"""Shows the cause, the plan and its preview to the user. Returns whether to execute the plan."""
+class FixConsole(Console, Protocol):
+    def show_plan(self, result: FixResult) -> None:
+        """Show the cause, the plan and its preview."""
+
 
 DEFAULT_TIMEOUT: Duration = 5 * MINUTE
 DIAGNOSE_INTERVAL: Duration = 3 * SECOND
@@ -224,6 +232,7 @@ class FixTarget:
 
     diagnose: Callable[[DiagnosisRequest], DiagnosisResult]
     writer: ClusterWriter
+    members: Members
 
 
 @dataclass(frozen=True, slots=True)
@@ -238,9 +247,7 @@ class FixRequest:
     within: Duration = DEFAULT_TIMEOUT
 
 
-def fix_each(
-    target: FixTarget, request: FixRequest, agree: Agree, on_step: Callable[[StepResult], None] | None = None
-) -> Iterator[FixResult]:
+def fix_each(target: FixTarget, request: FixRequest, console: FixConsole) -> Iterator[FixResult]:
     """Fix the independent causes in a namespace one at a time, each with a plan and consent of its own.
 
     Raises TargetError or RequestError if a diagnosis fails.
@@ -249,21 +256,17 @@ def fix_each(
     before = target.diagnose(whole)
     causes = [] if whole.targets or request.remedy else independent(before.diagnoses)
     if len(causes) < 2 or len({d.namespace for d in causes}) > 1:
-        yield fix(target, request, agree, on_step, before)
+        yield fix(target, request, console, before)
         return
     for diagnosis in causes:
-        result = fix(target, _only(request, [diagnosis]), agree, on_step)
+        result = fix(target, _only(request, [diagnosis]), console)
         yield result
         if result.state == "partly":
             return  # the user has to finish that first
 
 
 def fix(
-    target: FixTarget,
-    request: FixRequest,
-    agree: Agree,
-    on_step: Callable[[StepResult], None] | None = None,
-    before: DiagnosisResult | None = None,
+    target: FixTarget, request: FixRequest, console: FixConsole, before: DiagnosisResult | None = None
 ) -> FixResult:
     """Fix a workload and return the result. Raises TargetError or RequestError if the first diagnosis, `before`, fails."""
     before = before or target.diagnose(request.diagnosis_request)
@@ -281,18 +284,23 @@ def fix(
         plan = plan_fix(before.evidence, diagnosis, target.writer, request.remedy, request.values, about)
     except (RemedyError, RequestError) as error:
         return replace(result, message=str(error))
-    result = replace(result, fix=plan, steps=tuple(preview(plan, target.writer)))
-    if result.left:
-        return replace(result, message=f"{result.left[0].step.summary}: {result.left[0].message}")
-    agreed = agree(result)
-    if request.dry_run:
-        return replace(result, state="planned")
-    if plan.needs_yes and not request.yes:
-        return replace(result, message="this cannot be undone: read what it would delete, and confirm it with --yes")
-    if not agreed:
-        return replace(result, state="declined")
-    # A drained node has no workloads any more, so diagnose those that were on it before.
-    return _execute(target, _only(request, before.diagnoses), result, plan, on_step)
+    result = _carry_out(target, request, console, replace(result, fix=plan), _touched_workloads(before.evidence, plan))
+    return _verify(target, _only(request, before.diagnoses), result) if result.state == "done" else result
+
+
+def _touched_workloads(evidence: Evidence, plan: Plan) -> list[ObjectRef]:
+    """Return the stateful workloads that a plan changes, or whose pods or PVCs it changes, with the rest of their groups."""
+    objects: list[Obj] = []
+    for step in plan.steps:
+        ref = step.action.ref
+        if ref.resource == CLAIMS:
+            objects += (pod for pod in evidence.list("pods", ref.namespace) if ref.name in claim_names(pod))
+        elif step.expected is not None and ref.kind in ("Pod", *WORKLOADS):
+            objects.append(step.expected)
+    workloads = [obj for obj in objects if obj["kind"] == "StatefulSet"]  # At 0 replicas it has no application.
+    for application in filter(None, (application_of(evidence, obj) for obj in objects)):
+        workloads += (workload.obj for workload in application.workloads)
+    return list(dict.fromkeys(map(ObjectRef.of, workloads)))
 
 
 def _only(request: FixRequest, diagnoses: Iterable[Diagnosis]) -> FixRequest:
@@ -300,17 +308,50 @@ def _only(request: FixRequest, diagnoses: Iterable[Diagnosis]) -> FixRequest:
     return replace(request, diagnosis_request=replace(request.diagnosis_request, targets=targets))
 
 
-def _execute(
-    target: FixTarget, request: FixRequest, result: FixResult, plan: Plan, on_step: Callable[[StepResult], None] | None
+def _carry_out(
+    target: FixTarget, request: FixRequest, console: FixConsole, result: FixResult, locks: Sequence[ObjectRef]
 ) -> FixResult:
+    """Take the plan of the result through a session of the engine."""
+    plan = result.fix
+    assert plan is not None
+    steps = FixSteps(plan, target.writer, target.members if request.diagnosis_request.ask else None, request.within)
+    session = Session("fix", locks[:1] or [plan.steps[0].action.ref], target.writer, console)
+
+    def simulate() -> Proposal:
+        nonlocal result
+        for workload in locks:  # An unfinished change is the better explanation than what the gate makes of it.
+            session.locks.check(workload)
+        previews = tuple(steps.preview())
+        risks = tuple(dict.fromkeys((*plan.risks, *steps.notes)))
+        result = replace(result, fix=replace(plan, risks=risks), steps=previews)
+        if result.left:
+            raise RefusedError(f"{result.left[0].step.summary}: {result.left[0].message}")
+        if plan.needs_yes and not (request.yes or request.dry_run):
+            raise RefusedError("this cannot be undone: read what it would delete, and confirm it with --yes")
+        return Proposal(lambda: console.show_plan(result), steps.run, locks)
+
+    try:
+        outcome = session.execute(simulate, yes=request.yes, dry_run=request.dry_run)
+    except RequestError as error:  # The locks could not be read or taken. The steps report their own errors.
+        return replace(result, message=str(error))
+    match outcome.state:
+        case "refused":
+            return replace(result, message=outcome.message)
+        case "planned" | "declined":
+            return replace(result, state=outcome.state)
+    result = replace(result, state="done", steps=tuple(steps.results(result.steps, outcome.message)))
+    if not result.left:
+        return result
+    failed = result.left[0]
+    has_changed = result.steps[0].state == "done" or failed.maybe_done
+    caveat = " (the server may have done it)" if failed.maybe_done else ""
+    message = f"{failed.step.summary}: {failed.message}{caveat}"
+    return replace(result, state="partly" if has_changed else "failed", message=message)
+
+
+def _verify(target: FixTarget, request: FixRequest, result: FixResult) -> FixResult:
+    """Return the result with the verdict of a new diagnosis."""
     until = target.writer.now + request.within
-    done = execute(plan, target.writer, request.within, on_step)
-    result = replace(result, steps=tuple(done))
-    if result.left:
-        failed = result.left[0]
-        state = "partly" if done[0].state == "done" or failed.maybe_done else "failed"
-        doubt = " (the server may have done it)" if failed.maybe_done else ""
-        return replace(result, state=state, message=f"{failed.step.summary}: {failed.message}{doubt}")  # type: ignore[arg-type]
     after = _wait_until_healthy(target, request.diagnosis_request, until, result.cause)
     if after is None:
         return replace(result, state="done", message="it could not be diagnosed again")
@@ -359,4 +400,4 @@ def live_target(cluster: ClusterClient) -> FixTarget:
         except ClusterError as error:
             raise RequestError(str(error)) from None
 
-    return FixTarget(diagnose, live_writer(cluster))
+    return FixTarget(diagnose, live_writer(cluster), Members.of(cluster))

@@ -1,8 +1,10 @@
 """What `quorate diagnose --fix` prints: the plan as a diff, the question, the steps as they happen, and the result."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from quorate.diagnose.fixing.executor import FixResult, Plan, StepResult
+from quorate.diagnose.fixing.plan import FixResult, Plan, StepResult
+from quorate.engine.report import confirm_plan, irreversible_mark
+from quorate.engine.runner import Event
 from quorate.kube import go_yaml
 from quorate.kube.objects import field_at
 from quorate.model.fix import Create, Delete, Evict, Patch, Wait
@@ -11,28 +13,34 @@ from quorate.report import output
 from quorate.report.document import Block, Code, Document, Item, Paragraph, Span, Style, labelled
 from quorate.report.formats import Formats
 from quorate.report.shapes import Data, object_data
+from quorate.sources.cluster.client import ClusterClient
 
 VERBS = {Patch: "patch", Evict: "evict", Create: "create", Wait: "watch", Delete: "delete"}
 DIFF_STYLES: Mapping[str, Style] = {"+": "good", "-": "bad"}
 
 
 class FixPrinter:
-    """`where`: the cluster, for the question. `err`: print on stderr, so that stdout is one document."""
+    """The console of a fix. `err`: print on stderr, so that stdout is one document."""
 
-    def __init__(self, where: str, *, asks_user: bool, err: bool) -> None:
-        self._where, self._asks_user, self._err = where, asks_user, err
+    def __init__(self, cluster: ClusterClient, *, err: bool) -> None:
+        self._cluster = cluster
+        self._err = err
         self._plan_printed = False
 
-    def agree(self, result: FixResult) -> bool:
+    def show_plan(self, result: FixResult) -> None:
         self._show(*_plan(result))
         self._plan_printed = True
-        if not self._asks_user or (result.fix is not None and result.fix.needs_yes):
-            return True
-        return output.confirm(f"Apply these changes to {self._where}?", err=self._err)
 
-    def done(self, done: StepResult) -> None:
-        mark = Span("done ", "good") if done.state == "done" else Span("failed ", "bad")
-        self._show(Item((mark, done.step.summary, f": {done.message}" if done.message else ""), mark="  "))
+    def ask(self) -> bool:
+        return confirm_plan(self._cluster, err=self._err)
+
+    def step(self, event: Event) -> None:
+        if event.state != "noted":
+            mark = Span("done ", "good") if event.state == "done" else Span("waiting ", "dim")
+            self._show(Item((mark, event.text), mark="  "))
+
+    def note(self, notes: Iterable[str]) -> None:
+        self._show(*(block for note in notes for block in labelled("Note", note, "info")))
 
     def end(self, result: FixResult) -> None:
         self._show(*(() if self._plan_printed else _plan(result)), *_result(result))
@@ -43,7 +51,7 @@ class FixPrinter:
 
 
 def _plan(result: FixResult) -> Iterator[Block]:
-    if (fix := result.fix) is None:
+    if (fix := result.fix) is None or not result.steps:
         return
     cause = Span(f" ({result.cause})" if result.cause else "", "dim")
     yield Paragraph(
@@ -54,7 +62,7 @@ def _plan(result: FixResult) -> Iterator[Block]:
         lines = redact(done.changes).splitlines()  # as a whole: the name of a variable and its value have a line each
         diff: list[Block] = [Item(Span(line, DIFF_STYLES.get(line[:1], "dim")), mark="  ") for line in lines]
         diff += [Item((Span("refused ", "bad"), done.message), mark="  ")] if done.message else []
-        steps.append(Item(done.step.summary, diff, f"{number}. "))
+        steps.append(Item((done.step.summary, irreversible_mark(done.step.irreversible)), diff, f"{number}. "))
     steps += (block for fact in fix.facts for block in labelled("Note", fact, "info"))
     steps += (block for risk in fix.risks for block in labelled("Risk", risk, "warning"))
     yield Paragraph((Span(f"Plan: {fix.summary} ", "strong"), Span(f"({fix.remedy})", "dim")))

@@ -159,8 +159,11 @@ class GameDay:
             return f"it {harm}: it needs --allow-data-loss"
         return ""
 
-    def run(self) -> LiveRehearsal:
-        """Run the planned drills, and restore what they change, also after an error or KeyboardInterrupt."""
+    def run(self, on_drill: Callable[[Drill], None] = lambda _: None) -> LiveRehearsal:
+        """Run the planned drills, and restore what they change, also after an error or KeyboardInterrupt.
+
+        `on_drill` is called before each drill.
+        """
         done, stopped, is_interrupted = list(self.rehearsal.drills), "", False
         check_namespace(self.group.writer, self.group.spec.namespace)
         with self.journal.held(self.on_progress):
@@ -172,6 +175,7 @@ class GameDay:
                     continue
                 try:
                     try:
+                        on_drill(planned.drill)
                         done[number], stopped = self._run_drill(planned)
                     finally:
                         self.on_progress(f"{planned.drill.name}: restoring")

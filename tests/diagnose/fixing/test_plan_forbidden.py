@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from quorate.diagnose.fixing.executor import forbidden_reason
+from quorate.diagnose.fixing.plan import forbidden_reason
 from quorate.model.fix import Action, Create, Delete, Evict, ObjectRef, Patch, Wait
 from quorate.sources.cluster.writer import ClusterWriter
 

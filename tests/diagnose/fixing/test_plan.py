@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from quorate.diagnose.fixing.executor import find_drift
+from quorate.diagnose.fixing.plan import find_drift
 
 Obj = dict[str, Any]
 
