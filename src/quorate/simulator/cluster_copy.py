@@ -9,7 +9,7 @@ from typing import cast
 import orjson
 
 from quorate.kube import Obj, api_resources
-from quorate.kube.claims import with_annotations
+from quorate.kube.claims import MIGRATED_TO, PROVISIONED_BY, annotation, is_on_nodes, with_annotations
 from quorate.kube.errors import StatusError
 from quorate.kube.objects import with_metadata, without
 from quorate.kube.times import time_text, without_null_times
@@ -87,6 +87,18 @@ def _versions(entries: Iterable[tuple[str, Obj]]) -> Iterable[tuple[int, str, bo
         )
 
 
+def _expands_without_csi_source(volume: Obj) -> bool:
+    """Whether something can be expected to expand such a PersistentVolume, if its class allows that.
+
+    A CSI driver expands the volumes of a former in-tree plugin, such as awsElasticBlockStore, and an unknown provisioner
+    is trusted. Nothing expands a folder of a node or of an NFS server, or a volume that was made by hand.
+    """
+    if volume["spec"].keys() & {"csi", "hostPath", "nfs"}:
+        return False
+    provisioner = annotation(volume, MIGRATED_TO) or annotation(volume, PROVISIONED_BY)
+    return bool(provisioner) and not is_on_nodes(provisioner)
+
+
 def simulated(resource: str, obj: Obj) -> Obj:
     """Return a live object as the simulated nodes and the simulated driver can serve it."""
     obj = without_empty_spec(obj)
@@ -97,6 +109,8 @@ def simulated(resource: str, obj: Obj) -> Obj:
         return {**obj, "provisioner": DRIVER}
     if resource == "persistentvolumes" and (obj["spec"].get("csi") or {}).get("driver") not in (None, DISK_DRIVER):
         return {**obj, "spec": {**obj["spec"], "csi": {**obj["spec"]["csi"], "driver": DRIVER}}}
+    if resource == "persistentvolumes" and _expands_without_csi_source(obj):
+        return with_annotations(obj, {MIGRATED_TO: DRIVER})
     if resource == "nodes" and REGISTRY_DOWN in (obj["metadata"].get("annotations") or {}):
         # The copy does not know which images the nodes have, so every image can be pulled there.
         return with_annotations(obj, {REGISTRY_DOWN: ""})

@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 from quorate.kube import Obj
 from quorate.kube.claims import (
     CLAIMS,
+    MIGRATED_TO,
     STORAGE_CLASSES,
     VOLUMES,
     annotation,
@@ -85,12 +86,16 @@ def needs_resize(claim: Obj) -> bool:
     return shown is not None and bool(claim["spec"].get("volumeName")) and compare(requested_storage(claim), shown) > 0
 
 
+def _driver(volume: Obj) -> str:
+    return driver_of(volume) or annotation(volume, MIGRATED_TO)
+
+
 def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
     claim = reader.get(CLAIMS, *key)
     if claim is None or not needs_resize(claim) or is_terminating(claim):
         return None
     volume = reader.get(VOLUMES, "", claim["spec"]["volumeName"])
-    if volume is None or driver_of(volume) not in DRIVERS:
+    if volume is None or _driver(volume) not in DRIVERS:
         return None
     using = reader.indexed("pods", "claim", f"{key[0]}/{key[1]}")
     pod = next((p for p in using if phase(p) == "Running" and node_of(p)), None)
@@ -168,12 +173,12 @@ def _condition(type_: str, now: Instant, message: str = "") -> Obj:
 
 def _event(claim: Obj, volume: Obj, reason: str, message: str) -> RecordEvent:
     """Each driver has its own resizer, which is the event source."""
-    return normal(claim, reason, message, component=resizer(volume["spec"]["csi"]["driver"]))
+    return normal(claim, reason, message, component=resizer(_driver(volume)))
 
 
 def _fail(claim: Obj, volume: Obj, answer: DriverError, now: Instant) -> tuple[Action, ...]:
     """The driver returns an error. A repeated one does not change the PVC's status."""
-    name, driver = name_of(volume), volume["spec"]["csi"]["driver"]
+    name, driver = name_of(volume), _driver(volume)
     error = f"rpc error: code = {answer.code} desc = {answer.description}"
     message = f'resize volume "{name}" by resizer "{driver}" failed: {error}'
     events = (
