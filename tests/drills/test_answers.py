@@ -181,3 +181,12 @@ def test_the_status_is_that_of_the_real_program(name):
     world.run_for(2 * MINUTE * bool(away or is_cut))
     simulated = verdict(status(world, name=application.name))
     assert simulated == verdict(real), f"simulated {simulated}, real {verdict(real)}"
+
+
+@pytest.mark.parametrize("leader", ["nats-0", "nats-1"])
+def test_the_given_leader_also_leads_where_all_members_take_writes(leader):
+    world = create_world(1, WorldConfig(heartbeats=False))
+    apply(world, [WORKLOADS / "nats.yaml"])
+    world.run_for(MINUTE)
+    group = status(world, simulated_members(world, [("default", leader)]), "nats")
+    assert ([m.name for m in group.leaders], group.can_lose, group.problems) == ([leader], 1, ())

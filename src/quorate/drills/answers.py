@@ -114,7 +114,12 @@ class SimulatedMembers:
             case ["switchover", name] if member.answer.state:
                 if name not in members or not member.application.hand_over(members[name].name):
                     return Answer("unreadable", detail=f"{name} cannot become the leader now")
-        return member.answer_with(changed)
+        answer = member.answer_with(changed)
+        has_led = (namespace_of(pod), name_of(pod)) in self._leaders
+        if has_led and answer.state and answer.state.joined and not member.group.rules.has_leader:
+            # Members that all take writes may still elect one, which their model does not know. It is restarted last.
+            return Answer(state=msgspec.structs.replace(answer.state, leads=True))
+        return answer
 
     def _applications_in(self, namespace: str) -> Sequence[SimulatedApplication]:
         world = self._world
