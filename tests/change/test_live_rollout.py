@@ -1,0 +1,198 @@
+"""The command `rollout`: restarts, templates that another client has applied, and aborts that are refused."""
+
+import json
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Any
+
+import pytest
+from tests.change.cluster import NAMESPACE, statefulset
+
+from quorate.cli.main import main
+from quorate.kube import Obj
+from quorate.kube.clock import SECOND
+from quorate.sources.cluster.writer import ClusterTransport
+from quorate.testing import Cluster
+
+ON_DELETE = {"type": "OnDelete"}
+OLD, NEW = "opensearchproject/opensearch:3.6.0", "opensearchproject/opensearch:3.8.0"
+"""The old one does not open the data of the new one."""
+
+
+def partition(number: int) -> Obj:
+    return {"type": "RollingUpdate", "rollingUpdate": {"partition": number}}
+
+
+@dataclass
+class Release:
+    """The StatefulSet db in a served cluster, whose clock advances when the command waits."""
+
+    cluster: Cluster
+    capsys: pytest.CaptureFixture[str]
+
+    def apply(self, image: str, strategy: Obj | None = None, *, fault: str | None = None, **metadata: Any) -> None:
+        obj = statefulset(updateStrategy=strategy or {"type": "RollingUpdate"})
+        obj["metadata"] |= metadata
+        obj["spec"]["template"]["spec"]["containers"][0]["image"] = image
+        if fault:
+            obj["spec"]["template"]["metadata"]["annotations"] = {"sim.quorate.dev/fault": fault}
+        self.cluster.apply(obj)
+        self.cluster.advance("4m")
+
+    def rollout(self, *words: str, queries: bool = False) -> Obj:
+        options = ["--yes", "--min-ready=1s", "--exec" if queries else "--no-exec", "-o", "json", "-n", NAMESPACE]
+        with pytest.raises(SystemExit):
+            main(["rollout", *words, "sts/db", *options, "--kubeconfig", str(self.cluster.kubeconfig)])
+        return json.loads(self.capsys.readouterr().out)
+
+    @property
+    def obj(self) -> Obj:
+        return self.cluster.get("statefulset/db", NAMESPACE)
+
+    @property
+    def pods(self) -> list[Obj]:
+        return [self.cluster.get(f"pod/db-{i}", NAMESPACE) for i in range(3)]
+
+    @property
+    def uids(self) -> set[str]:
+        return {pod["metadata"]["uid"] for pod in self.pods}
+
+    @property
+    def images(self) -> list[str]:
+        return [pod["spec"]["containers"][0]["image"] for pod in self.pods]
+
+
+@pytest.fixture
+def release(capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> Iterator[Release]:
+    with Cluster(nodes=3, speed=0) as cluster:
+        monkeypatch.setattr(ClusterTransport, "wait", lambda *_: cluster.advance("20s"))
+        monkeypatch.setattr(ClusterTransport, "now", lambda _: int(cluster.now.timestamp() * SECOND))
+        cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
+        yield Release(cluster, capsys)
+
+
+def test_a_restart_switches_over_and_never_writes_the_statefulset(release: Release) -> None:
+    release.apply("etcd:v3.6.5", labels={"argocd.argoproj.io/instance": "shop"})
+    before = release.uids
+    result = release.rollout("restart", queries=True)
+    assert result["state"] == "done"
+    assert [step["action"].split()[0] for step in result["plan"]["steps"]] == [
+        "restart",
+        "restart",
+        "switch",
+        "restart",
+    ]
+    assert not before & release.uids
+    assert release.obj["metadata"]["generation"] == 1
+
+
+def test_a_paused_restart_does_not_roll_out_a_later_template_and_its_abort_restarts_nothing(release: Release) -> None:
+    release.apply("db:1", ON_DELETE)
+    before = release.uids
+    assert release.rollout("restart", "--canary")["state"] == "paused"
+    paused = release.uids
+    assert len(paused - before) == 1
+    release.apply("db:2", ON_DELETE)
+    assert release.rollout("resume")["state"] == "refused"
+    assert release.rollout("abort")["state"] == "done"
+    assert release.uids == paused
+
+
+def test_a_restart_says_which_pods_change_their_template(release: Release) -> None:
+    release.apply("db:1")
+    release.apply("db:2", partition(2))
+    assert "db-1 keeps its older template" in str(release.rollout("restart"))
+    assert release.images == ["db:1", "db:1", "db:2"]
+    release.apply("db:2", ON_DELETE)
+    assert "db-1 is not only restarted: it comes back with db=db:2" in str(release.rollout("restart", "--dry-run"))
+
+
+def test_a_restart_does_not_downgrade_an_updated_pod_below_the_partition(release: Release) -> None:
+    release.apply(OLD)
+    release.apply(NEW, partition(2))
+    release.apply(NEW, partition(3))
+    result = release.rollout("restart")
+    assert result["state"] == "refused"
+    assert "3.8.0 to 3.6.0" in str(result)
+
+
+def test_an_applied_template_is_checked_against_the_versions_of_the_pods(release: Release) -> None:
+    release.apply(NEW, ON_DELETE)
+    release.apply(OLD, ON_DELETE)
+    for words in ([], ["restart"], [f"--image={OLD}"]):
+        result = release.rollout(*words)
+        assert result["state"] == "refused"
+        assert "3.8.0 to 3.6.0" in str(result)
+
+
+@pytest.mark.parametrize("strategy", [ON_DELETE, partition(2)], ids=["OnDelete", "partition"])
+def test_pods_of_several_older_revisions_get_the_applied_template(release: Release, strategy: Obj) -> None:
+    release.apply("db:1")
+    release.apply("db:2", partition(1))
+    release.apply("db:3", partition(2))
+    release.apply("db:3", strategy)
+    assert release.images == ["db:1", "db:2", "db:3"]
+    assert release.rollout("--leader=db-1")["plan"]["restarted"] == ["db-0", "db-1"]
+    assert release.images == ["db:3"] * 3
+    assert release.obj["spec"]["updateStrategy"] == strategy
+    assert release.rollout()["state"] == "unneeded"
+
+
+def test_an_abort_goes_back_to_the_partition_of_the_user(release: Release) -> None:
+    release.apply("db:1")
+    release.apply("db:2", partition(2))
+    spec = release.obj["spec"]
+    assert release.rollout("--image=db:2")["state"] == "refused"
+    assert release.rollout("--canary")["state"] == "paused"
+    assert release.images == ["db:1", "db:2", "db:2"]
+    assert release.rollout("abort")["state"] == "done"
+    assert release.images == ["db:1", "db:1", "db:2"]
+    assert release.obj["spec"] == spec
+
+
+def test_a_version_that_never_started_is_undone_by_applying_the_old_template(release: Release) -> None:
+    release.apply(OLD, ON_DELETE)
+    release.apply(NEW, ON_DELETE, fault="ImagePullBackOff")
+    assert release.rollout("--ignore-simulation", "--timeout=1m")["state"] == "stopped"
+    assert release.rollout("abort")["state"] == "done"
+    release.apply(OLD, ON_DELETE)
+    assert release.rollout()["plan"]["restarted"] == ["db-2"]
+    assert release.images == [OLD] * 3
+
+
+def test_a_version_that_never_started_is_rolled_back(release: Release) -> None:
+    release.apply(OLD)
+    release.apply(NEW, partition(3), fault="ImagePullBackOff")
+    assert release.rollout("--ignore-simulation", "--timeout=1m")["state"] == "stopped"
+    assert release.rollout("abort")["state"] == "done"
+    assert release.images == [OLD] * 3
+
+
+def test_after_a_refused_abort_the_rollout_still_goes_forward(release: Release) -> None:
+    release.apply(OLD)
+    release.rollout(f"--image={NEW}", "--canary", "--ignore-problem=unsupported-version")
+    assert release.rollout("abort")["state"] == "refused"
+    assert release.rollout("abort", "--ignore-problem=unsupported-version", "--dry-run")["state"] == "planned"
+    assert release.rollout("resume")["state"] == "done"
+    assert release.images == [NEW] * 3
+
+
+def test_an_abort_respects_a_budget(release: Release) -> None:
+    release.apply("db:1")
+    release.rollout("--image=db:2", "--canary")
+    spec = {"minAvailable": 3, "selector": {"matchLabels": {"app": "db"}}}
+    budget = {"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "db"}, "spec": spec}
+    release.cluster.apply(budget, NAMESPACE)
+    assert "pdb/db" in str(release.rollout("abort", "--timeout=1m"))
+    assert release.images[2] == "db:2"
+    assert release.rollout("abort", "--ignore-pdbs")["state"] == "done"
+
+
+def test_an_upgrade_during_a_paused_rollout_is_taken_over(release: Release) -> None:
+    release.apply("db:1")
+    release.rollout("--image=db:2", "--canary")
+    release.apply("db:3")
+    assert "To roll that one out instead" in str(release.rollout("resume"))
+    assert release.rollout()["state"] == "done"
+    assert release.images == ["db:3"] * 3
+    assert release.obj["spec"]["updateStrategy"] == {"type": "RollingUpdate"}
