@@ -33,14 +33,17 @@ class Release:
     def apply(self, image: str, strategy: Obj | None = None, *, fault: str | None = None, **metadata: Any) -> None:
         obj = statefulset(updateStrategy=strategy or {"type": "RollingUpdate"})
         obj["metadata"] |= metadata
-        obj["spec"]["template"]["spec"]["containers"][0]["image"] = image
+        mount = {"name": "data", "mountPath": "/usr/share/opensearch/data" if image in (OLD, NEW) else "/data"}
+        obj["spec"]["template"]["spec"]["containers"][0].update(image=image, volumeMounts=[mount])
         if fault:
             obj["spec"]["template"]["metadata"]["annotations"] = {"sim.quorate.dev/fault": fault}
         self.cluster.apply(obj)
         self.cluster.advance("4m")
 
     def rollout(self, *words: str, queries: bool = False) -> Obj:
-        options = ["--yes", "--min-ready=1s", "--exec" if queries else "--no-exec", "-o", "json", "-n", NAMESPACE]
+        options = ["--min-ready=1s", "--exec" if queries else "--no-exec", "-o", "json", "-n", NAMESPACE]
+        if "--dry-run" not in words:
+            options.append("--yes")
         with pytest.raises(SystemExit):
             main(["rollout", *words, "sts/db", *options, "--kubeconfig", str(self.cluster.kubeconfig)])
         return json.loads(self.capsys.readouterr().out)
@@ -64,7 +67,7 @@ class Release:
 
 @pytest.fixture
 def release(capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> Iterator[Release]:
-    with Cluster(nodes=3, speed=0) as cluster:
+    with Cluster(nodes=3, speed=0.001) as cluster:
         monkeypatch.setattr(ClusterTransport, "wait", lambda *_: cluster.advance("20s"))
         monkeypatch.setattr(ClusterTransport, "now", lambda _: int(cluster.now.timestamp() * SECOND))
         cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
@@ -196,3 +199,13 @@ def test_an_upgrade_during_a_paused_rollout_is_taken_over(release: Release) -> N
     assert release.rollout()["state"] == "done"
     assert release.images == ["db:3"] * 3
     assert release.obj["spec"]["updateStrategy"] == {"type": "RollingUpdate"}
+
+
+def test_an_abort_does_not_go_back_to_a_revision_from_before_updates_with_on_delete(release: Release) -> None:
+    release.apply("db:1", ON_DELETE)
+    release.apply("db:2", ON_DELETE)
+    release.rollout()
+    release.apply("db:3", partition(3))
+    assert "an abort rolls no pod back" in str(release.rollout("--canary"))
+    assert release.rollout("abort")["state"] == "done"
+    assert release.images == ["db:2", "db:2", "db:3"]

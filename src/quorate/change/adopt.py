@@ -70,7 +70,7 @@ def prepare(view: SetView, writer: ClusterWriter, options: Sequence[str]) -> tup
     former = ", ".join(f"{prefix}-*" for prefix in prefixes.values())
     change = Adoption(former, wanted, list(map(rebind.manifest_of_claim, (*old, *replaced))), policies)
     is_renamed = any(p.startswith(f"{t}-") or not p.endswith(f"-{view.name}") for t, p in prefixes.items())
-    return partial(record.create, kind=KIND, content=asdict(change)), tuple(_notes(obj, is_renamed))
+    return partial(record.create, kind=KIND, content=asdict(change), other_claims=old), tuple(_notes(obj, is_renamed))
 
 
 def _numbered(view: SetView, prefix: str) -> dict[int, Obj]:

@@ -77,14 +77,13 @@ class _Start:
 
     begin          takes the view and `plan`, and returns the first write
     members        the ordinals of the pods that it replaces
-    old, new       the pod templates
+    new            the pod template afterwards
     by_partition   whether it writes the update strategy; otherwise it only deletes pods
     updated        the number of pods that have the new template already
     """
 
     begin: Callable[..., Do]
     members: Sequence[int]
-    old: Obj
     new: Obj
     notes: Sequence[str]
     by_partition: bool = True
@@ -165,7 +164,7 @@ def _new_template(writer: ClusterWriter, view: SetView, options: RolloutOptions)
         how = "add --committed, and commit these fields when this command asks you to, not before"
         guards.check_committed(view, obj, new["spec"], how)
     notes = (*guards.check_versions(obj, new, options.ignore_problem), *guards.notes_on_owner(obj))
-    return _Start(partial(machine.begin, template=template, down=view.down), members, old, template, notes)
+    return _Start(partial(machine.begin, template=template, down=view.down), members, template, notes)
 
 
 def _applied_template(writer: ClusterWriter, view: SetView, options: RolloutOptions) -> _Start | None:
@@ -178,25 +177,25 @@ def _applied_template(writer: ClusterWriter, view: SetView, options: RolloutOpti
     revisions = Revisions.read(writer, view)
     notes = revisions.check((view.pods[i] for i in view.outdated), revisions.newest, options.ignore_problem)
     if view.record is not None:
-        old = change_of(view).old
         begin = partial(machine.retarget, down=down)
         notes.append(f"this replaces the rollout in progress ({machine.describe(view)})")
     else:
-        lowest = view.outdated[0]
-        old = revisions.of_pod(view.pods[lowest]) if is_on_delete(view.obj) else revisions.after_deletion(lowest)
+        old = revisions.of_pod(view.pods[view.outdated[0]])
         begin = partial(machine.begin_applied, old=old, down=down)
-        notes += _notes_on_applied(view.obj)
+        notes += _notes_on_applied(view, view.obj)
     updated = len(view.members) - len(view.outdated)
     return _Start(
-        begin, view.outdated, old, revisions.newest, notes, by_partition=not is_on_delete(view.obj), updated=updated
+        begin, view.outdated, revisions.newest, notes, by_partition=not is_on_delete(view.obj), updated=updated
     )
 
 
-def _notes_on_applied(obj: Obj) -> Iterator[str]:
+def _notes_on_applied(view: SetView, obj: Obj) -> Iterator[str]:
     if is_on_delete(obj):
         yield "the template is already applied, so pods are only deleted. An abort stops that, and rolls no pod back"
         return
     yield f"the pods below partition {partition_of(obj)} are updated too. It is restored at the end, for the next upgrade"
+    if not machine.has_current_revision(view):
+        yield "status.currentRevision is not the revision of all these pods, so an abort rolls no pod back"
     if owner := owner_of_object(obj):
         yield (
             f"if {owner.name} resets the partition meanwhile, a pod may return with the old template and be restarted "
@@ -224,7 +223,7 @@ def _restart(writer: ClusterWriter, view: SetView, options: RolloutOptions) -> _
         elif ordinal in view.outdated:
             notes.append(f"{name} keeps its older template, as it is below the partition")
     begin = partial(machine.begin_applied, old=old, down=down, restart=True)
-    return _Start(begin, members, old, revisions.newest, list(dict.fromkeys(notes)), by_partition=False)
+    return _Start(begin, members, revisions.newest, list(dict.fromkeys(notes)), by_partition=False)
 
 
 def _broken(view: SetView, members: Sequence[int]) -> list[int]:

@@ -157,6 +157,9 @@ def until_bound(claim: Obj, volume: Obj | None) -> Do | Wait | None:
     15 s later. The member is down meanwhile. Any change of the PVC makes it look at once.
     """
     name = name_of(claim)
+    if is_fully_bound(claim) and annotation(claim, RESYNC):
+        removal = {"metadata": {"annotations": {RESYNC: None}}}
+        return Do.patch(f"remove the annotation of PVC {name} ({uid_of(claim)})", claim, removal, is_minor=True)
     if is_fully_bound(claim):
         return None
     if volume is not None and status_of(volume).get("phase") == "Bound" and not annotation(claim, RESYNC):

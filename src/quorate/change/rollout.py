@@ -4,7 +4,7 @@ The partition is raised before the template changes, so the controller restarts 
 template that another client has applied under OnDelete, need no write to the StatefulSet: the pods are only deleted.
 """
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from functools import partial
 from typing import Any
@@ -89,7 +89,7 @@ class Change:
 
     old, new   the pod templates before and after
     strategy   the update strategy before
-    revision   the name of the revision before
+    revision   the name of the revision before; with `applied`, empty unless a partition can bring it back
     plan       see Plan
     judged     the uids of the updated pods that were verified
     aborting   whether the user wants the old template back
@@ -366,11 +366,21 @@ def _leave_applied(view: SetView, obj: Obj, change: Change) -> Decision:
     again = quorate("rollout", label, n=view.namespace)
     note = f"{label} keeps the template that was applied. To undo that, apply the old one in the same way, then run: {again}"
     if _is_held(obj, change) or not restores_pods(view, change):
-        return finish(view, obj, change, Done(f"the rollout of {label} is aborted, and no pod is rolled back", (note,)))
+        return finish(
+            view,
+            obj,
+            change,
+            Done(f"the rollout of {label} is aborted, and no pod is rolled back", (note, *_at_risk(view, change))),
+        )
     if is_unobserved(obj):
         return Wait(f"until the controller has observed the latest generation of {label}")
     end = Done(f"the pods below the partition of {label} are rolled back", (note,))
     return _restore_pods(view, obj, change) or _end_rollback(view, obj, change, end)
+
+
+def _at_risk(view: SetView, change: Change) -> Iterator[str]:
+    if not change.only_deletes and view.outdated and (names := pod_names(view, updated_members(view, change))):
+        yield f"below the partition, a deleted pod comes back with an older template: that includes the updated {names}"
 
 
 def restores_pods(view: SetView, change: Change) -> bool:
@@ -483,7 +493,7 @@ def begin_applied(view: SetView, old: Obj, plan: Plan, down: Collection[int] = (
         old=old,
         new=view.obj["spec"]["template"],
         strategy=view.obj["spec"].get("updateStrategy") or {},
-        revision=status.get("currentRevision") or "",
+        revision=status["currentRevision"] if has_current_revision(view) else "",
         plan=asdict(plan),
         reached=sorted(down),
         down=sorted(down),
@@ -493,6 +503,11 @@ def begin_applied(view: SetView, old: Obj, plan: Plan, down: Collection[int] = (
         pods={name_of(pod): uid_of(pod) for pod in pods},
     )
     return record.create(view, "rollout", asdict(change))
+
+
+def has_current_revision(view: SetView) -> bool:
+    """Whether a partition recreates the outdated pods as they are. After updates with OnDelete it may name an older revision."""
+    return {revision_of(view.pods[i]) for i in view.outdated} == {status_of(view.obj or {}).get("currentRevision")}
 
 
 def retarget(view: SetView, plan: Plan, down: Collection[int] = ()) -> Do:

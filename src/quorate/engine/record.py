@@ -103,15 +103,15 @@ def after_removal(view: SetView, *, is_held: bool, is_complete: bool) -> Do | Do
     return Stop(f"another process aborted the {kind} of {view.ref.argument}, or deleted {label}")
 
 
-def create(view: SetView, kind: str, content: Obj) -> Do:
-    """Return the write that begins a change."""
+def create(view: SetView, kind: str, content: Obj, other_claims: Sequence[Obj] = ()) -> Do:
+    """Return the write that begins a change. `other_claims` are the PVCs that it writes besides those of the StatefulSet."""
     ref = record_ref(view.namespace, view.name)
     meta = {
         "name": ref.name,
         "namespace": ref.namespace,
         "labels": {"app.kubernetes.io/managed-by": "quorate", RECORD_LABEL: kind},
     }
-    managers = {ObjectRef.of(one).argument: managers_of(one) for one in _changed_objects(view)}
+    managers = {ObjectRef.of(one).argument: managers_of(one) for one in (*_own_objects(view), *other_claims)}
     data = {FIELD: _text(content), MANAGERS: _text(_managers(view.former) if view.former else managers)}
     obj = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta, "data": data}
     return Do(f"record the {kind} in {ref.argument}", Create(ref, obj))
@@ -130,16 +130,16 @@ def delete(view: SetView, end: Done) -> Do:
     """
     assert view.record is not None
     managers = _managers(view.record)
-    for obj in _changed_objects(view):
+    for obj in filter(None, (*view.claims.values(), view.obj)):
         before = managers.get(ObjectRef.of(obj).argument)
-        if before is not None and (write := hand_back(obj, before)):
+        if before is not None and not is_terminating(obj) and (write := hand_back(obj, before)):
             return write
     return Do.delete(f"remove {record_ref(view.namespace, view.name).argument}", view.record, end=end)
 
 
-def _changed_objects(view: SetView) -> list[Obj]:
+def _own_objects(view: SetView) -> list[Obj]:
     claims = [claim for name, claim in view.claims.items() if split_claim_name(name)[0].endswith(f"-{view.name}")]
-    return [obj for obj in (*claims, view.obj) if obj is not None and not is_terminating(obj)]
+    return [*claims, view.obj] if view.obj else claims
 
 
 def _managers(record: Obj) -> dict[str, list[Obj]]:
