@@ -173,7 +173,8 @@ def test_a_version_that_never_started_is_rolled_back(release: Release) -> None:
 
 def test_after_a_refused_abort_the_rollout_still_goes_forward(release: Release) -> None:
     release.apply(OLD)
-    release.rollout(f"--image={NEW}", "--canary", "--ignore-problem=unsupported-version")
+    plan = release.rollout(f"--image={NEW}", "--canary", "--ignore-problem=unsupported-version")["plan"]
+    assert [step["action"] for step in plan["steps"] if step.get("irreversible")] == ["update db-2"]
     assert release.rollout("abort")["state"] == "refused"
     assert release.rollout("abort", "--ignore-problem=unsupported-version", "--dry-run")["state"] == "planned"
     assert release.rollout("resume")["state"] == "done"

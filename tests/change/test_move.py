@@ -448,3 +448,6 @@ def test_a_pvc_that_stays_pending_on_its_bound_volume_is_changed_once() -> None:
     changed = with_metadata(claim, annotations={RESYNC: "true"})
     assert isinstance(until_bound(changed, {"status": {"phase": "Bound"}}), Wait)
     assert "annotations" not in manifest_of_claim(changed)["metadata"]
+    bound = with_metadata(changed, annotations={RESYNC: "true", "pv.kubernetes.io/bind-completed": "yes"})
+    removal = until_bound({**bound, "status": {"phase": "Bound"}}, None)
+    assert removal.action.body == {"metadata": {"annotations": {RESYNC: None}}}

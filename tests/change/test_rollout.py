@@ -21,7 +21,7 @@ from tests.change.cluster import (
 
 from quorate.change import rollout
 from quorate.change.rollout import Plan
-from quorate.change.trial import Members, rehearse_change
+from quorate.change.trial import Members, begin_and_run, rehearse_change
 from quorate.engine.record import load
 from quorate.engine.steps import Do, Done, Stop
 from quorate.engine.view import SetView
@@ -247,3 +247,40 @@ def test_an_abort_names_a_downgrade_that_the_software_does_not_support() -> None
     start(world, update("redis:7.4.1", plan=Plan(stop_at=1)), rollout.MACHINE)
     (note,) = rollout.check_abort(view(world), ["unsupported-version"])
     assert note.startswith("db-2: Redis 7.4.1 to 7.2.4: the downgrade is not supported")
+
+
+def test_a_wait_ends_early_if_the_image_does_not_exist(settled: bytes) -> None:
+    world = world_from_bytes(settled)
+    began = world.now
+    assert "not found" in start(world, update("db:2", fault="ImagePullBackOff"), rollout.MACHINE).reason
+    assert world.now - began < 2 * MINUTE
+
+
+def test_a_wait_ends_early_if_the_pod_is_refused(settled: bytes) -> None:
+    world = world_from_bytes(settled)
+    began = world.now
+    labels = {"pod-security.kubernetes.io/enforce": "restricted"}
+    world.client().patch("namespaces", "", NAMESPACE, {"metadata": {"labels": labels}})
+    assert "violates PodSecurity" in start(world, update("db:2"), rollout.MACHINE).reason
+    assert world.now - began < 2 * MINUTE
+
+
+def test_a_wait_shows_why_a_pod_is_not_scheduled_and_goes_on(settled: bytes) -> None:
+    world = world_from_bytes(settled)
+    for node in list(world.reader.list("nodes", None)):
+        world.client().patch("nodes", "", node["metadata"]["name"], {"spec": {"unschedulable": True}})
+    reason = start(world, update("db:2", plan=Plan(deadline=90)), rollout.MACHINE).reason
+    assert reason.startswith("timed out")
+    assert "were unschedulable" in reason
+
+
+def test_checks_that_stand_in_for_the_members_are_repeated_and_hold_an_abort_back(settled: bytes) -> None:
+    world = world_from_bytes(settled)
+    answers = iter(["behind", "behind"])
+
+    def run(begin: Callable[[SetView], Do], judge: Callable[[str], str]) -> Any:
+        return begin_and_run(Writer(world), view(world), begin, rollout.MACHINE, lambda _: None, judge)
+
+    assert run(update("db:2", plan=Plan(needs_checks=True, stop_at=2, deadline=90)), lambda _: next(answers, "")).wanted
+    assert "until your checks pass for db-2: db-2: behind" in run(rollout.abort, lambda _: "behind").reason
+    assert images(world) == ["db:1", "db:2", "db:1"]

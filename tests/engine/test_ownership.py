@@ -16,8 +16,9 @@ from quorate.change.move import Move
 from quorate.change.rollout import Plan
 from quorate.change.scale import steps as scale
 from quorate.change.trial import begin_and_run
+from quorate.engine import runner
 from quorate.engine.group_view import GroupReader
-from quorate.engine.steps import Begin, Done, Machine
+from quorate.engine.steps import Begin, Do, Done, Machine
 from quorate.inputs.simulation import simulated_members
 from quorate.kube import Obj, api_resources
 from quorate.kube.clock import MINUTE
@@ -224,4 +225,16 @@ def test_a_field_that_was_removed_and_restored_has_its_manager_back() -> None:
     del server_of(spec)["env"]
     assert start(world, partial(rollout.begin, template=spec["template"], plan=Plan(stop_at=1)), rollout.MACHINE).wanted
     assert isinstance(start(world, rollout.abort, rollout.MACHINE), Done)
+    assert owners(view(world).obj) == owners(before)
+
+
+def test_a_patch_without_a_record_is_handed_back_although_the_controller_writes_in_between() -> None:
+    class Slow(Writer):
+        def after_write(self, do: object) -> None:
+            self.world.run_for(MINUTE)
+
+    world = installed(HARDEST)
+    before = view(world).obj
+    runner.send(Do.patch("scale", before, {"spec": {"replicas": 3}}), Slow(world))
+    assert view(world).obj["spec"]["replicas"] == 3
     assert owners(view(world).obj) == owners(before)

@@ -205,6 +205,31 @@ def min_ready_wait(view: SetView, change: Change, ordinal: int, min_ready: int) 
     return Wait(until, (change.settings.deadline + min_ready) * SECOND, view.diagnose_hint(ordinal), at_least=left)
 
 
+def until_ready(view: SetView, change: Change, members: Collection[int]) -> Wait:
+    """Return the wait for those of these pods that are not ready."""
+    until = until_all(view.unready(members), "ready")
+    return Wait(until, change.settings.deadline * SECOND, view.diagnose_hint(), about=_awaited(view, members))
+
+
+def _awaited(view: SetView, members: Iterable[int]) -> tuple[Obj | None, ...]:
+    """Return the objects that tell why these pods are not ready. The StatefulSet's events tell why one is not created."""
+    pods = (view.pods.get(i, view.obj) for i in members if view.unready([i]))
+    return tuple(obj for obj in pods if obj is not None and not is_terminating(obj))
+
+
+def _verify(view: SetView, change: Change, members: Sequence[int], judged: Sequence[str]) -> Check:
+    """Return the user's checks of these pods, after which the uids `judged` are recorded."""
+    names = tuple(pod_name(view.name, i) for i in members)
+    summary = f"record that {', '.join(names)} {verb(names, 'is')} verified"
+    passed = record.update(view, summary, asdict(replace(change, judged=judged)))
+    if not (change.settings.needs_checks or change.aborting):
+        return Check(names, passed)
+    # Only the checks show that a member has caught up, which takes time.
+    return Check(
+        names, passed, Wait(f"until your checks pass for {', '.join(names)}", change.settings.deadline * SECOND)
+    )
+
+
 def gate_of(view: SetView, change: Change, group: GroupView, pending: Iterable[int] = ()) -> Gate:
     plan, names = change.settings, [pod_name(view.name, i) for i in pending]
     return Gate(view, group, plan.deadline * SECOND, plan.switchover, names, change.aborting, plan.ignored)
@@ -256,16 +281,20 @@ def update_next(
     # A PDB that selects the leader by its label allows the restart only after the switchover.
     if step := step or (until_budget_allows(view, view.pods[following], gate.within) if plan.budgets else None):
         return hold(view) or step
+    downgrades = refused_downgrades(view.obj, change) if following in view.outdated else []
+    irreversible = downgrades[0].reason if downgrades else None
+    summary = f"{'restart' if change.restart else 'update'} {name}"
+    delete = Do.delete(summary, view.pods[following], irreversible=irreversible)
     if change.only_deletes:
-        return Do.delete(f"{'restart' if change.restart else 'update'} {name}", view.pods[following])
+        return delete
     reached = sorted({*change.reached, *updated, following})
     partition = partition_for(view.obj, change, {*updated, following})
     # With the policy OrderedReady the controller replaces no pod that is not ready.
     if following in ordinals(view.obj)[partition:] and is_ready(view.pods[following]):
-        return patch(view, f"update {name}", strategy=rolling(change, partition))
+        return replace(patch(view, summary, strategy=rolling(change, partition)), irreversible=irreversible)
     if reached != list(change.reached):
         return record.update(view, f"record that {name} is next", asdict(replace(change, reached=reached)))
-    return Do.delete(f"update {name}", view.pods[following]) if is_on_delete(view.obj) else _open(view, [following])
+    return delete if is_on_delete(view.obj) else _open(view, [following])
 
 
 def let_return(view: SetView, obj: Obj, change: Change, partition: int) -> Do | Wait | None:
@@ -279,7 +308,7 @@ def let_return(view: SetView, obj: Obj, change: Change, partition: int) -> Do | 
         return None
     if not is_on_delete(obj):
         return _open(view, away)
-    return Wait(f"until {pod_names(view, away)} is recreated", change.settings.deadline * SECOND, view.diagnose_hint())
+    return replace(until_ready(view, change, away), until=f"until {pod_names(view, away)} is recreated")
 
 
 def hold(view: SetView) -> Do | None:
@@ -403,11 +432,14 @@ def _restore_pods(view: SetView, obj: Obj, change: Change) -> Decision | None:
     # A broken pod of the new revision may be the reason, so that is replaced first.
     if not view.unready(updated) and (crash := next(filter(None, crashes), None)):
         return crash
+    unverified = [i for i in _recreated(view, change) if uid_of(view.pods[i]) not in change.judged]
+    if unverified and not view.unready([*unverified, *updated]):
+        return _verify(view, change, unverified, [*change.judged, *(uid_of(view.pods[i]) for i in unverified)])
     if updated:
         return _take_back(view, obj, change, updated)
     expected = [i for i in ordinals(obj) if i not in change.down]
-    if unready := view.unready(expected) or [view.members[i] for i in view.away(ordinals(obj))]:
-        return Wait(until_all(unready, "ready"), change.settings.deadline * SECOND, view.diagnose_hint())
+    if awaited := expected if view.unready(expected) else view.away(view.members):
+        return until_ready(view, change, awaited)
     return None
 
 
@@ -440,12 +472,9 @@ def _take_back(view: SetView, obj: Obj, change: Change, updated: list[int]) -> D
         budget = until_budget_allows(view, view.pods[ordinal], gate.within) if is_counted else None
         return _until_others_are_ready(view, obj, change, ordinal) or gate.before_restart(name) or budget or delete
 
-    is_settled = not view.unready(ordinals(obj))
-    if plan.queries and (is_settled or view.unready(updated)) and not view.away(updated):
-        return Ask(step, True, change.old)
-    if plan.queries:
-        return Wait(until_all(view.unready(ordinals(obj)), "ready"), plan.deadline * SECOND, view.diagnose_hint())
-    return Ask(step, False) if is_settled and len(updated) > 1 else step(GroupView())
+    if view.away(updated) or (view.unready(view.members) and not view.unready(updated)):
+        return until_ready(view, change, view.members)
+    return Ask(step, plan.queries, change.old)
 
 
 def _until_others_are_ready(view: SetView, obj: Obj, change: Change, ordinal: int) -> Wait | Stop | None:
@@ -683,10 +712,7 @@ def _advance(view: SetView, obj: Obj, change: Change, new: set[int]) -> Decision
     fallen = [i for i in old if i in change.reached and i in view.pods and not is_ready(view.pods[i])]
     if waiting := _before_next(view, obj, change, new, fallen):
         return hold(view) or waiting
-    choose, plan = partial(update_next, view, change, fallen or old), change.settings
-    if plan.queries or (len(fallen or old) > 1 and not plan.leader):
-        return Ask(choose, plan.queries, change.old)
-    return choose(GroupView())
+    return Ask(partial(update_next, view, change, fallen or old), change.settings.queries, change.old)
 
 
 def _give_template(view: SetView, obj: Obj, change: Change) -> Decision:
@@ -732,10 +758,7 @@ def _judge(
     for ordinal in fresh:
         if waiting := _not_yet_good(view, change, ordinal, max(plan.dwell, available), is_fresh=True):
             return waiting
-    names = tuple(pod_name(view.name, i) for i in fresh)
-    summary = f"record that {', '.join(names)} {verb(names, 'is')} verified"
-    good = [uid_of(view.pods[i]) for i in new]
-    check = Check(names, record.update(view, summary, asdict(replace(change, judged=good))))
+    check = _verify(view, change, fresh, [uid_of(view.pods[i]) for i in new])
     return when_caught_up(view, change, fresh, check)
 
 
@@ -750,7 +773,8 @@ def _not_yet_good(view: SetView, change: Change, ordinal: int, min_ready: int, *
             f"until {pod_name(view.name, ordinal)} is ready {'again' if change.restart else 'with the new revision'}"
         )
         detail = why_down(pod) if pod and is_new else ""
-        return Wait(until, change.settings.deadline * SECOND, view.diagnose_hint(ordinal), detail=detail)
+        about = _awaited(view, [ordinal]) if is_new or pod is None else ()
+        return Wait(until, change.settings.deadline * SECOND, view.diagnose_hint(ordinal), detail=detail, about=about)
     return min_ready_wait(view, change, ordinal, min_ready)
 
 
@@ -764,7 +788,8 @@ def _before_next(view: SetView, obj: Obj, change: Change, new: set[int], fallen:
     others = [i for i in members if i not in fallen]
     if unready := view.unready(others) or [pod_name(view.name, i) for i in view.away(fallen)]:
         within = (plan.deadline + available) * SECOND
-        return Wait(until_all(unready, "ready"), within, "no pod is updated while another is unavailable")
+        hint = "no pod is updated while another is unavailable"
+        return Wait(until_all(unready, "ready"), within, hint, about=_awaited(view, others))
     if fallen:
         return None
     if leaving := pod_names(view, sorted(i for i in view.pods if i not in members)):

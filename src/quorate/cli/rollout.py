@@ -49,6 +49,9 @@ and Flux see no drift. Use status, pause, resume and abort as for any rollout.
 """
 UNDO = "use quorate rollout abort to roll back a rollout in progress; after it has finished, roll out the old image or template"
 pace_options = combined(
+    option("--check-command", default="", help="Shell command that must succeed for each updated $POD in $NAMESPACE."),
+    repeatable("--check-query", metavar="PROMQL", help="Condition that must hold for each updated $POD (repeatable)."),
+    prometheus_option("for --check-query"),
     flag("--ignore-pdbs", help="Restart pods even if a PodDisruptionBudget forbids it."),
     option("--min-ready", "min_ready", type=DURATION, help="How long an updated pod must stay ready; by default 30s."),
     option("--timeout", "deadline", type=DURATION, help="How long to wait for each pod; by default 10m."),
@@ -56,11 +59,7 @@ pace_options = combined(
     member_options,
 )
 update_options = combined(
-    option("--batch", type=POSITIVE, help="After the first pod, verify this many at once; by default 1."),
-    option("--check-command", default="", help="Shell command that must succeed for each updated $POD in $NAMESPACE."),
-    repeatable("--check-query", metavar="PROMQL", help="Condition that must hold for each updated $POD (repeatable)."),
-    prometheus_option("for --check-query"),
-    pace_options,
+    option("--batch", type=POSITIVE, help="After the first pod, verify this many at once; by default 1."), pace_options
 )
 
 

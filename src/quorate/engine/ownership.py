@@ -5,8 +5,10 @@ which Helm 4 and Flux use, then conflicts on that field, and no longer removes i
 its owner, so a second one rewrites metadata.managedFields (https://kubernetes.io/docs/reference/using-api/server-side-apply/).
 """
 
+import logging
 from collections.abc import Iterable, Sequence
 from functools import reduce
+from http import HTTPStatus
 
 from quorate.engine.steps import Do
 from quorate.kube import Obj
@@ -14,7 +16,13 @@ from quorate.kube.objects import metadata_of
 from quorate.kube.patch import fieldset
 from quorate.kube.patch.managed import ManagerId, id_of, sort_entries
 from quorate.model.external_owners import OWN_MANAGERS
-from quorate.model.fix import ObjectRef
+from quorate.model.fix import ObjectRef, Patch
+from quorate.sources.cluster.connection import RequestError
+from quorate.sources.cluster.writer import ClusterWriter
+
+log = logging.getLogger(__name__)
+
+MAX_ATTEMPTS = 8
 
 
 def managers_of(obj: Obj) -> list[Obj]:
@@ -47,6 +55,22 @@ def hand_back(obj: Obj, before: Sequence[Obj]) -> Do | None:
     entries = sort_entries(list(others.values())) or [{}]  # The API server ignores an empty list.
     summary = f"restore the field managers of {ObjectRef.of(obj).argument}"
     return Do.patch(summary, obj, {"metadata": {"managedFields": entries}}, is_minor=True)
+
+
+def hand_back_now(writer: ClusterWriter, before: Obj, patched: Obj) -> None:
+    """Restore the field managers after a patch that no record covers. A failure is only logged, as the patch has worked."""
+    for attempt in range(1, MAX_ATTEMPTS + 1):
+        try:
+            if attempt > 1:  # An empty patch reads the object without the permission to get it.
+                patched = writer.send(Patch(ObjectRef.of(patched), {}), "", "", True)
+            if write := hand_back(patched, managers_of(before)):
+                writer.send(write.action, write.uid, write.version, False)
+        except RequestError as error:
+            if error.code == HTTPStatus.CONFLICT and attempt < MAX_ATTEMPTS:
+                continue  # A controller has reacted to the patch.
+            if error.code != HTTPStatus.NOT_FOUND:
+                log.warning("%s keeps the field manager %s: %s", ObjectRef.of(patched).full_name, writer.manager, error)
+        return
 
 
 def _entries(obj: Obj) -> list[Obj]:

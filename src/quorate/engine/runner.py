@@ -8,6 +8,7 @@ from functools import cached_property, partial
 from typing import Any, Literal
 
 from quorate.engine.group_view import GroupReader, GroupView
+from quorate.engine.ownership import hand_back_now
 from quorate.engine.record import reason_to_leave
 from quorate.engine.steps import Act, Ask, Check, Decision, Do, Done, Read, StepId, Stop, SwitchOver, Wait, WhichNodes
 from quorate.engine.switchover import LiveGroup, switch_over
@@ -274,6 +275,8 @@ class _Run:
             return Stop(difference)
         log.debug("decision: %s", do.summary)
         self.retries = do.is_retried
+        if isinstance(self.view, SetView) and self.view.record is not None and do.action.ref.namespace:
+            do = replace(do, before=None)  # record.delete restores the field managers.
         try:
             send(do, self.writer)
         except RequestError as error:
@@ -362,6 +365,8 @@ def _answered(
     if not isinstance(decision, Check):
         return decision
     objection = next((f"{pod}: {reason}" for pod in decision.pods if (reason := judge(pod))), "")
+    if objection and decision.retry is not None:
+        return replace(decision.retry, detail=objection)
     return Stop(f"a check failed on the new revision: {objection}") if objection else decision.passed
 
 
@@ -379,10 +384,13 @@ def send(do: Do, writer: ClusterWriter) -> None:
     if do.tried is not None:
         _try(do.tried, writer)
     try:
-        writer.send(action, do.uid, do.version, False)
+        written = writer.send(action, do.uid, do.version, False)
     except RequestError as error:
         if not isinstance(action, Delete) or error.code != NOT_FOUND:  # another process was faster
             raise
+    else:
+        if do.before is not None:
+            hand_back_now(writer, do.before, written)
 
 
 def _try(creation: Create, writer: ClusterWriter) -> None:

@@ -96,6 +96,7 @@ class Do:
     urgent  it reacts to an outside change and restarts nothing, so it is sent even if it was not planned
     on_error  takes the code and the message if the server refuses it; the change then decides what follows
     is_minor    it is a part of a step that the plan names, and is not shown
+    before      the object that it patches, whose field managers get their fields back
     is_retried  it is sent again for a while also if the server forbids it
     irreversible   why no abort can undo it, for the plan; None if one can
     """
@@ -110,6 +111,7 @@ class Do:
     on_error: Callable[[int, str], None] | None = None
     is_minor: bool = False
     is_retried: bool = False
+    before: Obj | None = field(default=None, kw_only=True, compare=False, repr=False)
     irreversible: str | None = None
 
     @property
@@ -119,7 +121,9 @@ class Do:
     @classmethod
     def patch(cls, summary: str, obj: Obj, body: Obj, **more: Any) -> "Do":
         """Return a merge patch of an object, provided that it is still as it was seen."""
-        return cls(summary, Patch(ObjectRef.of(obj), body), uid_of(obj), obj["metadata"]["resourceVersion"], **more)
+        return cls(
+            summary, Patch(ObjectRef.of(obj), body), uid_of(obj), obj["metadata"]["resourceVersion"], before=obj, **more
+        )
 
     @classmethod
     def delete(cls, summary: str, obj: Obj, **more: Any) -> "Do":
@@ -129,10 +133,14 @@ class Do:
 
 @dataclass(frozen=True, slots=True)
 class Check:
-    """Run the user's checks on the updated pods. `passed` is written if all pass."""
+    """Run the user's checks on the updated pods. `passed` is written if all pass.
+
+    retry   the wait if one fails; without it the change stops
+    """
 
     pods: tuple[str, ...]
     passed: Do
+    retry: Wait | None = None
 
 
 @dataclass(frozen=True, slots=True)

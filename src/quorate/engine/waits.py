@@ -42,6 +42,8 @@ _FINAL_FOR_SNAPSHOT = lazy_regex(
 _FINAL_FOR_NEW_CLAIM = lazy_regex(
     f"{_REFUSED}|code = NotFound.*[Ss]napshot|DataSource.*(being deleted|is less than the size|greater than or equal in size)"
 )
+_NO_SUCH_IMAGE = lazy_regex("(?i)pull.*(code = NotFound|manifest unknown|: not found)")
+_POD_REFUSED = lazy_regex('Pod "[^"]+" is invalid|violates PodSecurity')
 _VOLUME_IN_USE = lazy_regex("code = FailedPrecondition|only supports offline expansion|online expansion is not")
 
 
@@ -128,7 +130,8 @@ def _errors(obj: Obj, warning: Event | None) -> Iterator[ObjectError]:
         yield ObjectError(message, is_final=not is_terminating(obj) and bool(_FINAL_FOR_SNAPSHOT.search(message)))
     yield from map(ObjectError, _failing_conditions(obj))
     if warning is not None:
-        yield ObjectError(f"{warning.reason}: {warning.message}")
+        is_final = warning.reason == "FailedCreate" and bool(_POD_REFUSED.search(warning.message))
+        yield ObjectError(f"{warning.reason}: {warning.message}", is_final=is_final)
 
 
 def _claim_errors(claim: Obj, warning: Event | None) -> Iterator[ObjectError]:
@@ -151,7 +154,8 @@ def _container_errors(pod: Obj) -> Iterator[ObjectError]:
         waiting = field_at(status, "state", "waiting")
         if waiting.get("message"):
             message = f"container {status['name']}: {waiting.get('reason')}: {waiting['message']}"
-            yield ObjectError(message, is_final=waiting.get("reason") in FINAL_FOR_CONTAINER)
+            is_final = waiting.get("reason") in FINAL_FOR_CONTAINER or bool(_NO_SUCH_IMAGE.search(message))
+            yield ObjectError(message, is_final=is_final and not is_terminating(pod))
 
 
 def _failing_conditions(obj: Obj) -> Iterator[str]:

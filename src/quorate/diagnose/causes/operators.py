@@ -31,7 +31,7 @@ from quorate.kube.stateful_sets import HELD
 from quorate.kube.times import human_duration
 from quorate.model.command import Command, command, get, grep, kubectl, logs
 from quorate.model.events import created_at
-from quorate.model.external_owners import SYSTEM_MANAGERS, is_person, owner_of_object
+from quorate.model.external_owners import OWN_MANAGERS, SYSTEM_MANAGERS, is_person, owner_of_object
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.operator_status import complaints, is_custom
 from quorate.model.unknown_fields import is_from_text
@@ -206,7 +206,9 @@ def owner_fights(case: Case) -> Hypothesis | None:
     if owner is None or not owner.manager or case.generation < 3:
         return None
     last = next((w.at for w in case.spec_writes if w.manager == owner.manager), None)
-    other = next((w for w in case.spec_writes if w.manager not in (owner.manager, *SYSTEM_MANAGERS)), None)
+    other = next(
+        (w for w in case.spec_writes if w.manager not in (owner.manager, *SYSTEM_MANAGERS, *OWN_MANAGERS)), None
+    )
     # A manager that loses a field also loses its managedFields entry for it: only the times show the conflict.
     if (
         last is None
