@@ -145,7 +145,7 @@ def test_a_wait_says_that_the_image_cannot_be_pulled() -> None:
     result = start(
         led_by(), update("db:2", fault="ImagePullBackOff", plan=replace(QUICK, deadline=40)), rollout.MACHINE
     )
-    assert re.search("with the new revision: container db: (ImagePullBackOff|ErrImagePull); run", result.reason)
+    assert re.search("pod/db-2: container db: (ImagePullBackOff|ErrImagePull): .*not found\nrun", result.reason)
 
 
 def test_the_log_of_a_crashed_container_is_masked() -> None:

@@ -210,3 +210,21 @@ def test_an_abort_does_not_go_back_to_a_revision_from_before_updates_with_on_del
     assert "an abort rolls no pod back" in str(release.rollout("--canary"))
     assert release.rollout("abort")["state"] == "done"
     assert release.images == ["db:2", "db:2", "db:3"]
+
+
+def test_finished_rollouts_are_no_fight_between_clients_and_hide_none(release: Release) -> None:
+    def diagnosis_after(*limits: int) -> str:
+        for limit in limits:
+            spec = {**release.obj["spec"], "revisionHistoryLimit": limit}
+            release.cluster.apply({**statefulset(), "spec": spec})
+        release.cluster.advance("5s")
+        with pytest.raises(SystemExit):
+            main(["diagnose", "sts/db", "-n", NAMESPACE, "-o", "json", "--kubeconfig", str(release.cluster.kubeconfig)])
+        return str([one["findings"] for one in json.loads(release.capsys.readouterr().out)["diagnoses"]])
+
+    release.apply("db:1")
+    for image in ("db:2", "db:3"):
+        release.rollout(f"--image={image}", "--leader=db-2")
+    assert release.obj["metadata"]["generation"] > 12
+    assert "spec-rewritten" not in diagnosis_after(5)
+    assert "spec-rewritten" in diagnosis_after(*[6, 5] * 15)

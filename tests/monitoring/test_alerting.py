@@ -109,10 +109,16 @@ def test_our_rules_never_mix_clusters() -> None:
     assert lists and all(found.startswith("cluster") for found in lists)
 
 
-def test_what_it_says_of_a_rewritten_spec(tmp_path: Path) -> None:
+@pytest.mark.parametrize(
+    ("updated", "fires"),
+    [("3+0x200", True), ("3 0 1 " * 30, True), ("0+1x200", False)],
+    ids=["same", "reverted", "rollout"],
+)
+def test_what_it_says_of_a_rewritten_spec(tmp_path: Path, updated: str, fires: bool) -> None:
     """With a scrape interval of 30 s. The text fits StatefulSets and Deployments."""
     series = {
-        'kube_statefulset_metadata_generation{namespace="ns",statefulset="db",job="kube-state-metrics"}': "0+1x200"
+        'kube_statefulset_metadata_generation{namespace="ns",statefulset="db",job="kube-state-metrics"}': "0+1x200",
+        'kube_statefulset_status_replicas_updated{namespace="ns",statefulset="db",job="kube-state-metrics"}': updated.strip(),
     }
     (rule,) = [rule for rule in rules() if rule.alert == "QuorateSpecRewritten"]
     (tmp_path / "rules.yaml").write_text(yaml.safe_dump(rule_groups([rule], "https://here")))
@@ -131,7 +137,7 @@ def test_what_it_says_of_a_rewritten_spec(tmp_path: Path) -> None:
     one = {
         "interval": "30s",
         "input_series": [{"series": s, "values": v} for s, v in series.items()],
-        "alert_rule_test": [{"eval_time": "25m", "alertname": rule.alert, "exp_alerts": [expected]}],
+        "alert_rule_test": [{"eval_time": "25m", "alertname": rule.alert, "exp_alerts": [expected] if fires else []}],
     }
     file = tmp_path / "test.yaml"
     file.write_text(yaml.safe_dump({"rule_files": ["rules.yaml"], "evaluation_interval": "30s", "tests": [one]}))

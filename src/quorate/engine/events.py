@@ -6,6 +6,7 @@ from uuid import uuid4
 from quorate.kube import Obj
 from quorate.kube.objects import uid_of
 from quorate.kube.times import time_text
+from quorate.model.events import COMPONENT
 from quorate.model.fix import Create, ObjectRef
 from quorate.model.redaction import sanitize
 from quorate.sources.cluster.connection import RequestError
@@ -13,7 +14,6 @@ from quorate.sources.cluster.writer import ClusterWriter
 
 log = logging.getLogger(__name__)
 
-COMPONENT = "quorate"
 MAX_MESSAGE = 1000
 MAX_NAME_PREFIX = 200
 

@@ -30,11 +30,11 @@ def managers_of(obj: Obj) -> list[Obj]:
     return [entry for entry in _entries(obj) if entry.get("subresource") != "status"]
 
 
-def hand_back(obj: Obj, before: Sequence[Obj]) -> Do | None:
+def hand_back(obj: Obj, before: Sequence[Obj], *, keeps_times: bool = True) -> Do | None:
     """Return the write after which Quorate owns no field of the object; None if it has taken none, or the object is its own.
 
     `before` is what `managers_of` returned before the change. A field that had no owner gets none. What other clients have
-    written since then stays theirs.
+    written since then stays theirs. Without `keeps_times`, entries that get a field back take the time of our write.
     """
     own = [entry for entry in _entries(obj) if _is_own(entry)]
     if all(entry in before for entry in own) or _is_created_by_quorate(before):
@@ -52,6 +52,8 @@ def hand_back(obj: Obj, before: Sequence[Obj]) -> Do | None:
         if returned and not _is_own(entry):
             fields = fieldset.union(_fields([present or {}]), returned)
             others[_identity(entry)] = {**(present or entry), "fieldsV1": fields}
+            if not keeps_times:
+                others[_identity(entry)]["time"] = max(one.get("time") or "" for one in own) or None
     entries = sort_entries(list(others.values())) or [{}]  # The API server ignores an empty list.
     summary = f"restore the field managers of {ObjectRef.of(obj).argument}"
     return Do.patch(summary, obj, {"metadata": {"managedFields": entries}}, is_minor=True)
@@ -63,7 +65,8 @@ def hand_back_now(writer: ClusterWriter, before: Obj, patched: Obj) -> None:
         try:
             if attempt > 1:  # An empty patch reads the object without the permission to get it.
                 patched = writer.send(Patch(ObjectRef.of(patched), {}), "", "", True)
-            if write := hand_back(patched, managers_of(before)):
+            # Nothing but that time tells a diagnosis that a ConfigMap is newer than the pods that read it.
+            if write := hand_back(patched, managers_of(before), keeps_times=False):
                 writer.send(write.action, write.uid, write.version, False)
         except RequestError as error:
             if error.code == HTTPStatus.CONFLICT and attempt < MAX_ATTEMPTS:

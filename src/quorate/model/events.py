@@ -11,6 +11,9 @@ from quorate.model.redaction import redact
 EVENT_TTL: Duration = HOUR
 """How long an API server keeps events by default (--event-ttl)."""
 
+COMPONENT = "quorate"
+"""The source of the Events that Quorate records for the steps of a change."""
+
 REFUSED = "ChangeRefused"
 """Synthetic reason: kubectl or Helm printed that the API server rejected a change to the object."""
 CHANGED = "FieldChanged"

@@ -30,7 +30,7 @@ from quorate.kube.quantity import compare
 from quorate.kube.stateful_sets import HELD
 from quorate.kube.times import human_duration
 from quorate.model.command import Command, command, get, grep, kubectl, logs
-from quorate.model.events import created_at
+from quorate.model.events import COMPONENT, created_at
 from quorate.model.external_owners import OWN_MANAGERS, SYSTEM_MANAGERS, is_person, owner_of_object
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.operator_status import complaints, is_custom
@@ -239,16 +239,21 @@ def spec_rewritten(case: Case) -> Hypothesis | None:
     if not case.has_generation or created is None or (changed is not None and case.now - changed > 2 * MINUTE):
         return None
     count = sum((created_at(r.obj) or 0) > case.now - LATELY for r in case.revisions[1:])
-    is_frequent = count >= MANY_REVISIONS or case.generation >= max(10, (case.now - created) / (2 * MINUTE))
     writers = [w for w in case.spec_writes if w.manager not in SYSTEM_MANAGERS and w.subresource != "scale"]
-    programs = [w.manager for w in writers if w.at is not None and case.now - w.at < LATELY and not is_person(w)]
+    # Each step of a change by Quorate is a generation, and each of its rollouts a revision.
+    own_steps = sum(event.source == COMPONENT for event in case.events)
+    is_own = any(w.manager in OWN_MANAGERS for w in writers)
+    many_revisions = 2 * MANY_REVISIONS if own_steps or is_own else MANY_REVISIONS
+    is_frequent = count >= many_revisions or case.generation - own_steps >= max(10, (case.now - created) / (2 * MINUTE))
+    recent = [w for w in writers if w.at is not None and case.now - w.at <= 2 * MINUTE]
+    programs = [w.manager for w in recent if not is_person(w) and w.manager not in OWN_MANAGERS]
     # A template that comes back gets a new number. People who tune a workload go forward.
     returns = case.revisions[-1].number - case.revisions[0].number + 1 - len(case.revisions) if case.revisions else 0
     returns = max(returns, case.revisions[0].number - 1 if 0 < len(case.revisions) < 4 else 0)
     does_harm = (programs or returns >= MANY_REVISIONS) if writers else (case.outdated or case.ready < case.desired)
     if not is_frequent or not does_harm:
         return None
-    client = next(iter(programs or [w.manager for w in writers]), "a client")
+    client = next(iter(programs or [w.manager for w in writers if w.manager not in OWN_MANAGERS]), "a client")
     facts = f"generation {case.generation}, {count} new revisions recently"
     assessment = Assessment().suggests(facts, f"{case.label} metadata.generation", changed)
     if not writers:

@@ -282,6 +282,10 @@ rules:
   - alert: QuorateSpecRewritten
     expr: |
       max by (cluster, namespace, statefulset) (changes(kube_statefulset_metadata_generation{job="kube-state-metrics"}[10m])) > 10
+      unless on (cluster, namespace, statefulset) (
+        changes(kube_statefulset_status_replicas_updated{job="kube-state-metrics"}[10m])
+        > 3 * resets(kube_statefulset_status_replicas_updated{job="kube-state-metrics"}[10m]) + 2
+      )
       or
       max by (cluster, namespace, deployment) (changes(kube_deployment_metadata_generation{job="kube-state-metrics"}[10m])) > 10
     for: 10m
