@@ -264,7 +264,7 @@ def test_the_data_is_in_a_retained_snapshot_wherever_the_process_is_killed(settl
         assert newest["spec"]["deletionPolicy"] == "Retain"
         if writer.left > 0:
             break
-    assert killed_at == 4  # create, retain, delete; and once undisturbed
+    assert killed_at == 5  # create, retain, restore the field managers, delete; and once undisturbed
 
 
 def test_a_mark_that_is_no_date_keeps_the_claim(settled: bytes) -> None:
@@ -336,7 +336,7 @@ def test_a_pod_that_uses_the_pvc_after_its_snapshot_stops_the_deletion(settled: 
 
     class Disturbed(MortalWriter):
         def after_write(self, do: Any) -> None:
-            if do.ref.resource != CONTENTS:
+            if do.ref.resource != CONTENTS or "spec" not in do.body:
                 return
             repair = new_object(
                 "v1", "Pod", "repair", NAMESPACE, spec=pod_spec("yearly" if pod == "unrelated" else "data-db-2")

@@ -214,7 +214,7 @@ def test_a_remedy_by_name(cluster: Cluster, run: Run) -> None:
     assert code == 0 and "scale statefulset/web from 3 to 5" in out
     scaled = cluster.get("statefulset/web") or {}
     assert scaled["spec"]["replicas"] == 5
-    assert "quorate-fix" in {m["manager"] for m in scaled["metadata"]["managedFields"]}
+    assert "quorate-fix" not in {m["manager"] for m in scaled["metadata"]["managedFields"]}
     code, out, _ = run("--fix", "--yes", "--remedy", "scale", "--param", "to=1")
     assert code == 2 and "would be down together, and the group can lose 2" in " ".join(out.split())
     code, out, _ = run("--fix", "--yes", "--no-exec", "--remedy", "scale", "--param", "to=1")

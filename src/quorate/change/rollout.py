@@ -473,7 +473,7 @@ def _take_back(view: SetView, obj: Obj, change: Change, updated: list[int]) -> D
         return _until_others_are_ready(view, obj, change, ordinal) or gate.before_restart(name) or budget or delete
 
     if view.away(updated) or (view.unready(view.members) and not view.unready(updated)):
-        return until_ready(view, change, view.members)
+        return until_ready(view, change, view.away(updated) or view.members)
     return Ask(step, plan.queries, change.old)
 
 

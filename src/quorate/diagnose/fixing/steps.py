@@ -154,7 +154,7 @@ class FixSteps:
                 return clearance.first
             # The status of a pod changes all the time.
             version = "" if action.ref.kind == "Pod" else obj["metadata"]["resourceVersion"]
-            write = replace(write, uid=uid_of(obj), version=version)
+            write = replace(write, uid=uid_of(obj), version=version, before=obj if isinstance(action, Patch) else None)
         self._is_unanswered = True
         return write
 
