@@ -15,7 +15,7 @@ from quorate.change.drain_plan import Plan, make_plan
 from quorate.engine.steps import Done, Stop
 from quorate.kube.budgets import BUDGETS, is_healthy
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.kube.objects import name_of
+from quorate.kube.objects import name_of, without
 from quorate.kube.pod import node_of
 from quorate.kube.times import time_text
 from quorate.model.evidence import Evidence
@@ -81,6 +81,7 @@ def _settled(is_spread: bool) -> bytes:
 class Scene(Group):
     is_spread: bool = False
     plan: Plan | None = None
+    checks: drain.Checks | None = None
 
     def saved_world(self) -> bytes:
         return _settled(self.is_spread)
@@ -101,7 +102,7 @@ class Scene(Group):
         """Make the plan of a new drain, or of the one that these nodes have."""
         world, records = self.world, (drain.record_of(self.world.get("nodes", "", node)) for node in nodes)
         record = next(filter(None, records), None) or Record(nodes, time_text(world.now), DrainOptions())
-        run = Drain(self.writer, self.members, replace(record, options=replace(record.options, **options)))
+        run = Drain(self.writer, self.members, replace(record, options=replace(record.options, **options)), self.checks)
         self.plan = make_plan(
             Evidence.of_lists({r: world.reader.list(r) for r in WHAT_IF_RESOURCES}, world.now),
             run,
@@ -415,14 +416,64 @@ def test_an_uncordon_ends_it() -> None:
     assert scene.steps_done == ["evict db-0"]
 
 
-def test_the_later_of_two_drains_waits() -> None:
-    scene = Scene(leaders=["db-2"])
-    scene.writer = MortalWriter(scene.world, 1)
-    with pytest.raises(KilledError):
-        scene.drain("node-1")
+@pytest.mark.parametrize("image", ["apache/kafka:4.0.0", "opensearchproject/opensearch:3.6.0", "cassandra:5"])
+@pytest.mark.parametrize("replicas", [1, 3])
+def test_replicated_software_that_cannot_be_asked_is_refused(image: str, replicas: int) -> None:
+    scene = Scene()
+    scene.add(workload("StatefulSet", "x", replicas, containers=[{"name": "main", "image": image}]))
+    scene.false.update(dict.fromkeys(("x-0", "x-1", "x-2"), fails("not-asked")))
+    scene.prepare("node-0")
+    assert scene.plan.is_refused == (replicas > 1)
+    assert all("--check-command" in left.reason and "--no-exec" in left.reason for left in scene.plan.left)
+
+
+def test_checks_stand_in_for_answers_and_are_needed_to_the_end() -> None:
+    failures = {"db-2": "behind"}
+    scene = Scene(checks=lambda _, pod: failures.get(pod, ""))
+    scene.false.update(dict.fromkeys(scene.pods, fails("forbidden")))
+    assert "checks pass on db-2 in shop: behind" in scene.drain("node-0", timeout=4 * SECOND)["db-0"]
+    assert scene.nodes(drain.is_cordoned) == []
+    failures.clear()
+    scene.after["evict db-0"] = lambda: failures.update({"db-0": "behind"})
+    assert "checks pass on db-0" in scene.drain("node-0")["db"]
+    checks = scene.checks
+    scene.checks = None
+    assert "--check-command" in scene.drain("node-0")["db"]
+    scene.checks = checks
+    scene.after["until your checks pass"] = failures.clear
+    assert scene.drain("node-0") == {}
+
+
+def test_a_wait_shows_why_a_member_has_no_pod() -> None:
+    scene = Scene()
+    metadata = {"name": "few", "namespace": NAMESPACE}
+    scene.add({"apiVersion": "v1", "kind": "ResourceQuota", "metadata": metadata, "spec": {"hard": {"pods": "2"}}})
+    assert "exceeded quota: few" in scene.drain("node-0")["db"]
+
+
+def test_after_an_abort_the_nodes_are_as_before() -> None:
+    def nodes() -> list[Obj]:
+        return [
+            {**without(node["metadata"], "resourceVersion"), **node["spec"]} for node in scene.writer.list("nodes", "")
+        ]
+
+    scene = Scene()
+    scene.cordon("node-1")
     scene.world.run_for(SECOND)
-    assert "quorate drain status node-1" in scene.drain("node-0")["db-0"]
-    assert scene.drain("node-1") == scene.drain("node-0") == {}
+    before = nodes()
+    assert scene.drain(*BOTH, timeout=SECOND)
+    assert nodes() != before
+    drain.abort(scene.writer, BOTH, scene.events.append)
+    scene.world.run_for(SECOND)
+    assert nodes() == before
+
+
+def test_a_leader_that_is_too_slow_for_its_probe_too_stays() -> None:
+    scene = Scene(leaders=["db-0"], false={"db-0": fails("timeout")})
+    scene.world.client().patch("pods", NAMESPACE, "db-0", {"metadata": {"annotations": {PREFIX + "ready": "false"}}})
+    scene.world.run_for(SECOND)
+    assert "db-0" in scene.drain("node-0", timeout=4 * SECOND)
+    assert scene.nodes(drain.is_cordoned) == []
 
 
 def test_a_member_that_hangs_after_the_plan_keeps_the_node_from_being_cordoned() -> None:
@@ -611,3 +662,10 @@ def test_a_role_label_counts_only_if_the_members_confirm_it() -> None:
     scene = Operated().start(*BOTH, "node-2")
     scene.after["cordon"] = relabel
     assert "do not confirm" in scene.drain("node-0", pod_selector=INSTANCES, timeout=4 * SECOND)["pg-1"]
+
+
+def test_the_instances_of_an_operator_need_answers_too() -> None:
+    scene = Operated().start(*BOTH, "node-2")
+    scene.false.update(dict.fromkeys(("pg-1", "pg-2", "pg-3"), fails("forbidden")))
+    scene.prepare("node-0", pod_selector="app=db")
+    assert scene.plan.is_refused

@@ -9,6 +9,9 @@ from tests.change.cluster import NAMESPACE
 from tests.change.test_drain import HOST, budget, workload
 
 from quorate.cli.main import main
+from quorate.engine.report import ChangePrinter
+from quorate.inputs.given import Input
+from quorate.sources.cluster.writer import live_writer
 from quorate.testing import Cluster
 
 DUMP = str(Path(__file__).parents[2] / "examples" / "broken-rollback.tar.xz")
@@ -53,7 +56,7 @@ def test_a_drain_that_leaves_a_pod_is_resumed_or_aborted(capsys: pytest.CaptureF
 def test_a_dump_shows_that_a_group_is_not_healthy(capsys: pytest.CaptureFixture[str]) -> None:
     code, document = report(capsys, "node-1", "--dump", DUMP)
     assert (code, document["state"]) == (1, "blocked")
-    assert "until db-2 is ready" in document["left"][0]["reason"]
+    assert "can do without" in document["left"][0]["reason"]
 
 
 @pytest.mark.parametrize(
@@ -78,3 +81,40 @@ def test_it_takes_the_options_of_kubectl(capsys: pytest.CaptureFixture[str]) -> 
     )
     code, document = report(capsys, *words.split(), "--dump", DUMP)
     assert (code, document["steps"]) == (0, ["cordon node-1 and node-2"])
+
+
+def test_a_drain_locks_its_groups_and_leaves_only_events(
+    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    def run(*words: str) -> tuple[int, str]:
+        with pytest.raises(SystemExit) as ended:
+            main([*words, "--yes", "--kubeconfig", str(cluster.kubeconfig)])
+        return int(ended.value.code or 0), " ".join(capsys.readouterr().out.split())
+
+    def on_step(_: ChangePrinter, event: Any) -> None:
+        if event.text == "cordon node-0":
+            during.append(run("rollout", "sts/db", "-n", NAMESPACE, "--image", "web:2"))
+            during.append((0, str(writer.list("nodes", ""))))
+
+    during: list[tuple[int, str]] = []
+    monkeypatch.setattr(ChangePrinter, "step", on_step)
+    with Cluster(nodes=2, speed=60) as cluster:
+        writer = live_writer(Input(kubeconfig=cluster.kubeconfig).cluster)
+        cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
+        cluster.apply(workload("DaemonSet", "agent"))
+        cluster.apply(workload("StatefulSet", "db", nodeSelector={HOST: "node-0"}))
+        cluster.wait_for("statefulset/db", "rollout", within="5m", namespace=NAMESPACE)
+        before = writer.list("configmaps", NAMESPACE)
+        drain = ("drain", "node-0", "--allow-pending")
+        assert "its DaemonSet would replace it" in run(*drain, "--ignore-daemonsets=false")[1]
+        assert "Nothing was changed" in run(*drain, "--check-command=false", "--timeout=1us")[1]
+        assert during == []
+        assert run(*drain, f"--check-command=echo $NAMESPACE/$POD >{tmp_path}/checked")[0] == 0
+        assert writer.list("configmaps", NAMESPACE) == before
+        messages = {event["message"] for event in writer.list("events", "default")}
+    assert (tmp_path / "checked").read_text() == "shop/db-0\n"
+    (code, refusal), (_, nodes) = during
+    assert code == 1
+    assert "locked by another change (drain node/node-0)" in refusal
+    assert "echo" not in nodes
+    assert {"drain: cordon node-0", "drain: evict db-0 in shop"} <= messages

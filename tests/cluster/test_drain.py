@@ -74,7 +74,18 @@ def command(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Itera
         config = json.loads(cluster.kubectl("config", "view", "--minify", "--flatten", "-o", "json"))
         config["users"][0]["user"] = {"token": cluster.kubectl("-n", namespace, "create", "token", "default").strip()}
         (file := tmp_path_factory.mktemp("drain") / "kubeconfig").write_text(json.dumps(config))
-        yield lambda *words: [sys.executable, "-m", "quorate", "drain", *words, "--yes", "--kubeconfig", str(file)]
+        options = ("--ignore-daemonsets", "--timeout=10m")
+        yield lambda *words: [
+            sys.executable,
+            "-m",
+            "quorate",
+            "drain",
+            *words,
+            *options,
+            "--yes",
+            "--kubeconfig",
+            str(file),
+        ]
 
 
 def run(words: list[str]) -> str:
@@ -140,6 +151,8 @@ def test_it_loses_no_write_even_if_it_is_killed(
     assert {manifest: own.lost for manifest, own in writes.items()} == {manifest: [] for manifest in systems}
     assert all(1 <= count <= len(DRAINED) for manifest, count in switchovers.items() if manifest != SINGLE)
     assert not cluster.kubectl("get", "nodes", "-l", "quorate.dev/change", "-o", "name")
+    assert not cluster.kubectl("get", "configmaps", "-A", "-l", "quorate.dev/lock", "-o", "name")
+    assert not any("could not be locked" in text or "not every step was recorded" in text for text in outputs)
 
 
 def test_kubectl_for_comparison(cluster: Cluster, systems: dict[str, System]) -> None:

@@ -6,7 +6,7 @@ The record of a drain is an annotation of each node, written together with the c
 from collections import deque
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from functools import cache, partial
+from functools import cache, cached_property, partial
 from typing import NamedTuple
 
 import msgspec
@@ -25,14 +25,16 @@ from quorate.engine.gate import Gate
 from quorate.engine.group_view import READ, GroupReader, GroupView
 from quorate.engine.record import DamagedRecordError, kind_of
 from quorate.engine.runner import NOT_FOUND, TEMPORARY, Event, Show, run
-from quorate.engine.steps import Do, Done, Stop, SwitchOver, Wait, until_all
+from quorate.engine.steps import Do, Done, Stop, SwitchOver, Wait
 from quorate.engine.view import CONFIG_MAPS, SetView, record_ref, revision_of
+from quorate.engine.waits import WaitExplainer
 from quorate.kube import Obj, selectors
 from quorate.kube.budgets import BUDGETS, budgets_selecting, is_healthy
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.objects import (
     annotations_of,
     controller_of,
+    finalizers_of,
     labels_of,
     metadata_of,
     name_of,
@@ -58,7 +60,7 @@ from quorate.model.command import kubectl, quorate
 from quorate.model.events import deleted_at
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Delete, Evict, ObjectRef
-from quorate.model.pod_state import state_of
+from quorate.model.gate import outage_without
 from quorate.model.redaction import sanitize
 from quorate.model.storage.directories import Mount, mounts_of
 from quorate.model.wording import join_words
@@ -73,6 +75,8 @@ NO_TIMEOUT: Duration = 2**62
 NEWCOMER = "it came to the node after the plan was made. If it tolerates the cordon, it returns after each eviction"
 LOST = "its node is not ready, and cannot confirm that it has stopped"
 
+Checks = Callable[[str, str], str]
+"""Runs the user's checks on (namespace, pod). Returns why they fail; "" if they pass."""
 Step = Do | SwitchOver | Wait | Stop | None
 """For one group or pod. A Stop leaves the others alone; None: it needs nothing more."""
 
@@ -115,12 +119,16 @@ class Group:
 
     queries   whether they have answered; the drain then needs their answers to its end
     size      the number of its pods, if an operator creates them without a StatefulSet: nothing else shows that one is missing
+    workloads      all of its workloads, which the drain locks
+    needs_checks   whether the user's checks stand in for the members' answers
     """
 
     ref: ObjectRef
     queries: bool
     switchover: bool
     size: int = 0
+    workloads: tuple[ObjectRef, ...] = ()
+    needs_checks: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -134,6 +142,10 @@ class Record:
     options: DrainOptions
     groups: tuple[Group, ...] = ()
     cordons: bool = False
+
+    @property
+    def workloads(self) -> list[ObjectRef]:
+        return [workload for group in self.groups for workload in group.workloads]
 
 
 class Left(NamedTuple):
@@ -193,15 +205,15 @@ def release(node: Obj, *, aborts: bool) -> Do:
 
 
 def read_nodes(writer: ClusterWriter, names: Collection[str]) -> dict[str, Obj]:
-    """Return those of these nodes that exist, and all that have a record. Raises RequestError."""
-    nodes = {name_of(node): node for node in writer.select("nodes", labelSelector=f"{RECORD_LABEL}={KIND}")}
-    others = (writer.read(ObjectRef("Node", "", name)) for name in names if name not in nodes)
-    return nodes | {name_of(node): node for node in others if node}
+    """Return those of these nodes that exist, by name. Raises RequestError."""
+    recorded = {name_of(node): node for node in writer.select("nodes", labelSelector=f"{RECORD_LABEL}={KIND}")}
+    nodes = (recorded.get(name) or writer.read(ObjectRef("Node", "", name)) for name in names)
+    return {name_of(node): node for node in nodes if node}
 
 
 def abort(writer: ClusterWriter, names: Collection[str], show: Show) -> Done | Stop:
     def decide(nodes: dict[str, Obj]) -> Do | Done:
-        writes = (release(node, aborts=True) for name, node in nodes.items() if name in names and stored_record(node))
+        writes = (release(node, aborts=True) for node in nodes.values() if stored_record(node))
         return next(writes, None) or Done(f"the drain of {join_words(names)} is aborted")
 
     return run(decide, writer, "", "", show, read=lambda *_: read_nodes(writer, names))
@@ -220,7 +232,8 @@ def get_view(application: Application, evidence: Evidence) -> SetView:
 def change_in_progress(application: Application, evidence: Evidence) -> str:
     """Return why another change of quorate needs its pods to be left alone; "" if there is none."""
     for workload in application.workloads:
-        if record := evidence.get(CONFIG_MAPS, workload.namespace, record_ref("", workload.name).name):
+        record = evidence.get(CONFIG_MAPS, workload.namespace, record_ref("", workload.name).name)
+        if record and kind_of(record):
             return (
                 f"a {kind_of(record)} of {ObjectRef.of(workload.obj).argument} is in progress: finish or abort it first"
             )
@@ -267,16 +280,6 @@ def _storage_of(pod: Obj) -> list[list[Mount]]:
     return [mounts_of({"spec": {"template": pod}}, container) for container in spec_of(pod)["containers"]]
 
 
-def _error_of(pod: Obj, now: Instant) -> str:
-    """Return what keeps a pod from starting or from going, as Kubernetes reports it; "" if it reports nothing."""
-    if is_terminating(pod):
-        if finalizers := metadata_of(pod).get("finalizers"):
-            return f"it has the finalizer {join_words(finalizers)}"
-        return "its grace period is over" if (deleted_at(pod) or now) < now else ""
-    state = state_of(pod, now)
-    return sanitize(": ".join(filter(None, (state.reason, state.message))))
-
-
 def _diagnose(ref: ObjectRef) -> str:
     return f"run: {quorate('diagnose', ref.argument, n=ref.namespace)}"
 
@@ -286,6 +289,7 @@ class Drain:
     """Takes the groups and the other pods in turn, so that none waits for another. All dictionaries are by the uids of pods.
 
     members     None if the cluster is not live
+    checks      None if the user has given none. They are not recorded: a command must never come from the cluster
     evictions   the pods to evict, each with the first workload of its group; None if it has none
     stays       the pods not to evict, with the reason
     pending     the pods to evict that cannot start on another node
@@ -296,6 +300,7 @@ class Drain:
     writer: ClusterWriter
     members: Members | None
     record: Record
+    checks: Checks | None = None
     evictions: dict[str, ObjectRef | None] = field(default_factory=dict)
     stays: dict[str, str] = field(default_factory=dict)
     pending: set[str] = field(default_factory=set)
@@ -309,7 +314,9 @@ class Drain:
     _round: deque[tuple[ObjectRef, Callable[[], Step]]] = field(default_factory=deque)
     _steps: dict[ObjectRef, Step] = field(default_factory=dict)
     """The last step of each group, and of each other pod."""
-    has_written: bool = False
+    has_begun: bool = False
+    """Whether a cordon was sent. Without a response it may have been written all the same."""
+    _has_written: bool = False
     _began: Instant = 0
     _has_waited: bool = True
     _is_empty: bool = False
@@ -341,7 +348,7 @@ class Drain:
         """Drain the nodes as far as possible. After a Stop, `left` says what is missing."""
 
         def on_event(event: Event) -> None:
-            self.has_written |= event.state != "waiting"
+            self._has_written |= event.state != "waiting"
             if event.state == "done" and self._acting and isinstance(step := self._steps[self._acting], Do):
                 self._evicted.add(step.uid)
             show(event)
@@ -380,15 +387,16 @@ class Drain:
     def read_nodes(self) -> dict[str, Obj]:
         self._acting = None
         self._nodes = read_nodes(self.writer, self.record.nodes)
-        return {name: self._nodes[name] for name in self.record.nodes if name in self._nodes}
+        return self._nodes
 
     def _decide(self, nodes: dict[str, Obj]) -> Do | SwitchOver | Wait | Stop | Done:
         if self._is_empty:
             writes = (release(node, aborts=False) for node in nodes.values() if stored_record(node))
             return next(writes, None) or Done(f"drained {join_words(self.record.nodes)}")
         if first := self._until_cordoned(nodes):
-            if isinstance(first, Do) and not self.has_written and not all(map(record_of, nodes.values())):
-                return self._before_cordon() or first
+            if isinstance(first, Do) and not self._has_written and not all(map(record_of, nodes.values())):
+                first = self._before_cordon() or first
+            self.has_begun |= isinstance(first, Do)
             return first
         while True:
             while self._round:
@@ -494,12 +502,25 @@ class Drain:
                 self.stays[uid] = message
 
         action = (Delete if options.disable_eviction else Evict)(ref, grace_seconds=options.grace_seconds)
-        return Do(f"{options.verb} {ref.name} in {ref.namespace}", action, uid, on_error=on_error)
+        return Do(
+            f"{options.verb} {ref.name} in {ref.namespace}",
+            action,
+            uid,
+            on_error=on_error,
+            irreversible=self.losses.get(uid),
+        )
 
-    def _wait_for(self, pod: Obj, until: str, *, otherwise: str = "") -> Wait:
-        """Return a wait that shows the error of this pod, or else `otherwise`."""
-        detail = _error_of(pod, self.writer.server_time) or otherwise
-        return Wait(until, self.timeout, _diagnose(ObjectRef.of(pod)), detail=detail)
+    @cached_property
+    def _explainer(self) -> WaitExplainer:
+        return WaitExplainer(self.writer)
+
+    def _wait_for(self, obj: Obj, until: str, *, otherwise: str = "") -> Wait | Stop:
+        """Return a wait that shows the error of a pod or a workload, else `otherwise`. A final error stops only its group."""
+        if is_terminating(obj) and (finalizers := finalizers_of(obj)):
+            otherwise = f"it has the finalizer {join_words(finalizers)}"
+        about = (obj,) if metadata_of(obj).get("uid") else ()  # An equivalent StatefulSet is not in the cluster.
+        wait = Wait(until, self.timeout, _diagnose(ObjectRef.of(obj)), detail=otherwise, about=about)
+        return self._explainer.explain(wait)
 
     # -- what one pod or group needs next
 
@@ -536,7 +557,7 @@ class Drain:
         lists = {resource: listed(resource, namespace) for resource in (*READ, CLAIMS)}
         return Evidence.of_lists(lists, self.writer.server_time)
 
-    def step_of_group(self, group: Group) -> Step:
+    def step_of_group(self, group: Group, *, runs_checks: bool = True) -> Step:
         """Read the group, ask its members, and return what it needs next. Raises RequestError."""
         ref = group.ref
         evidence, where = self.read_namespace(ref.namespace), f" in {ref.namespace}"
@@ -556,15 +577,30 @@ class Drain:
         self.stays |= {uid_of(pod): why for pod in pods_of(application) if (why := dying_claim(pod, evidence))}
         queries = group.queries and self.record.options.exec is not False
         step: Step = self._until_back(application)
+        if step is None and runs_checks:
+            step = self._until_checks_pass(group, application)
         if step is None:
             reader = GroupReader(self.writer, self.members, application=application)
-            answers = reader.read(get_view(application, evidence), queries=True) if queries else GroupView()
-            step = self._next(group, application, get_view(application, evidence), answers)
-        if isinstance(step, Do | SwitchOver) and queries and self._has_changed(application):
-            step = Wait(f"until the pods of {ref.name} stop changing", self.timeout)
+            view = get_view(application, evidence)
+            answers = reader.read(view, queries=True) if queries else GroupView(application=application)
+            step = self._next(group, application, view, answers)
+        if isinstance(step, Do | SwitchOver) and (queries or self.checks) and self._has_changed(application):
+            step = Wait(f"until the pods of {ref.name} stop changing", self.timeout, detail="one has just changed")
         if isinstance(step, Wait):
             return replace(step, until=step.until + where)
         return replace(step, where=where) if isinstance(step, SwitchOver) else step
+
+    def _until_checks_pass(self, group: Group, application: Application) -> Wait | Stop | None:
+        """The user's checks must pass on all ready members before one of them goes, and on each replacement."""
+        if self.checks is None:
+            is_unverified = group.needs_checks and self.record.options.exec is not False
+            return Stop("pass --check-command or --check-query again, or add --no-exec") if is_unverified else None
+        ready = [pod for pod in pods_of(application) if is_healthy(pod)]
+        is_disrupted = any(node_of(pod) in self.record.nodes for pod in ready)
+        for pod in ready if is_disrupted else filter(self._is_new, ready):
+            if failure := self.checks(application.namespace, name_of(pod)):
+                return Wait(f"until your checks pass on {name_of(pod)}", self.timeout, detail=sanitize(failure))
+        return None
 
     def _has_changed(self, application: Application) -> bool:
         """Whether a pod has failed while the members were asked."""
@@ -583,8 +619,7 @@ class Drain:
         for member in application.members:
             pod = application.pods.get(member.name)
             if pod is None and member.name not in map(name_of, terminating):
-                hint = _diagnose(ObjectRef.of(member.workload.obj))
-                return Wait(f"until {member.name} is ready", self.timeout, hint, detail="it has no pod")
+                return self._wait_for(member.workload.obj, f"until {member.name} is ready", otherwise="it has no pod")
             if pod and self._is_new(pod) and not is_ready(pod) and not self._is_parked(pod):
                 return self._wait_for(pod, f"until {name_of(pod)} is ready", otherwise="it is starting")
         return None
@@ -615,9 +650,7 @@ class Drain:
             return None
         early = [p for p in pods if uid_of(p) not in self.pending and not (operator and name_of(p) in leaders)]
         pod = next((pod for pod in early if gate.goes_first(name_of(pod))), pods[0])
-        if step := self._until_spared(pod, application) or self._until_first(group, own):
-            return step
-        return gate.before_restart(name_of(pod)) or self.eviction(pod)
+        return self._before_eviction(pod, application, gate) or self.eviction(pod)
 
     def _until_operator_is_done(self, application: Application, gate: Gate, pods: Sequence[Obj]) -> Step:
         """Return what the switchover needs that an operator begins on a cordon. `pods` have yet to be evicted."""
@@ -633,7 +666,7 @@ class Drain:
         if primary is None:
             return None
         if not is_cordoned(self._nodes.get(node_of(primary), {})):
-            step = self._until_spared(primary, application) or gate.before_restart(name_of(primary))
+            step = self._before_eviction(primary, application, gate)
             if is_blocker(step):
                 return step
         if self.record.options.no_switchover or not pods:
@@ -643,37 +676,18 @@ class Drain:
             return Wait(f"until {operator} has moved the primary away from {name_of(primary)}", self.timeout, hint)
         return None
 
-    def _until_spared(self, pod: Obj, application: Application) -> Wait | Stop | None:
-        """What can be said without the members' answers."""
-        name, until = (
-            name_of(pod),
-            partial(Wait, within=self.timeout, hint=_diagnose(ObjectRef.of(application.workloads[0].obj))),
-        )
-        unready = [name_of(other) for other in application.pods.values() if not is_healthy(other)]
-        if is_ready(pod) and unready:
-            return until(until_all(unready, "ready"), detail=f"the group cannot do without {name}")
+    def _before_eviction(self, pod: Obj, application: Application, gate: Gate) -> SwitchOver | Wait | Stop | None:
+        """Return what the gate needs first, once nothing else changes the group's members."""
+        name = name_of(pod)
+        step = gate.before_restart(name)
+        if is_blocker(step):
+            return step
+        until = partial(Wait, within=self.timeout, hint=_diagnose(ObjectRef.of(application.workloads[0].obj)))
         if is_ready(pod) and _is_rolling(application):
             return until(f"until the rollout of {application.name} is complete", detail="it also takes members down")
         if unclaimed := [claim for workload in application.workloads for claim in workload.unclaimed]:
             return until(f"until a pod uses PVC {join_words(unclaimed)}", detail="a member may be missing")
-        if uid_of(pod) in self.pending and not application.is_single:
-            decision = application.can_lose([name], budgets=False)
-            return Stop(f"it cannot start on another node, and {decision.reason}") if decision.reason else None
-        return None
-
-    def _until_first(self, group: Group, pods: Sequence[Obj]) -> Wait | None:
-        """Two drains could each take a member at the same moment, so the later one waits."""
-        for node in (self._nodes[name] for name in map(node_of, pods) if name in self._nodes):
-            other = record_of(node)
-            is_earlier = other and (other.since, other.nodes) < (self.record.since, self.record.nodes)
-            if (
-                other
-                and is_earlier
-                and name_of(node) not in self.record.nodes
-                and group.ref in (g.ref for g in other.groups)
-            ):
-                see = f"see {quorate(KIND, 'status', name_of(node))}"
-                return Wait(
-                    f"until {group.ref.name} has left {name_of(node)}", self.timeout, see, detail="it has another drain"
-                )
-        return None
+        stays_down = uid_of(pod) in self.pending and not application.is_single
+        if stays_down and (outage := outage_without(application, name)):
+            return Stop(f"it cannot start on another node, and {outage}")
+        return step

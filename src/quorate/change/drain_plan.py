@@ -15,10 +15,11 @@ from quorate.change.drain_groups import (
     unmanaged_peers,
     workload_of_pods,
 )
-from quorate.engine.first_answers import Recorded, ask_first
+from quorate.engine.first_answers import FirstAnswers, MemberOptions, Recorded, ask_first
 from quorate.engine.gate import can_switch_over
 from quorate.engine.group_view import GroupReader
-from quorate.engine.steps import Stop
+from quorate.engine.report import irreversible_mark
+from quorate.engine.steps import RefusedError, Stop
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, Budget, budgets_selecting
 from quorate.kube.clock import SECOND
@@ -28,6 +29,7 @@ from quorate.kube.stateful_sets import PODS
 from quorate.model.application import Application
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
+from quorate.model.gate import outage_without
 from quorate.model.pod_owner import owner_of
 from quorate.model.storage.directories import data_directories
 from quorate.model.storage.local_data import volumes_with_data
@@ -92,6 +94,13 @@ def make_plan(state: Evidence, run: Drain, place: Place, *, dry_run: bool = Fals
             _plan_group(plan, application, own, namespaces[application.namespace])
     for name in namespaces:
         _plan_others(plan, [pod for pod in run.planned if namespace_of(pod) == name and uid_of(pod) not in owners])
+    if run.checks:
+        checked = join_words([group.ref.full_name for group in run.record.groups])
+        plan.notes.append(
+            f"your checks run on the members of {checked}"
+            if checked
+            else "your checks do not run: no stateful pod moves"
+        )
     return plan
 
 
@@ -180,9 +189,7 @@ def _plan_pod(plan: Plan, pod: Obj, application: Application | None) -> None:
 
 
 def _eviction_text(run: Drain, pod: Obj) -> str:
-    text = f"{run.record.options.verb} {name_of(pod)}"
-    loss = run.losses.get(uid_of(pod))
-    return f"{text} (cannot be undone: {loss})" if loss else text
+    return f"{run.record.options.verb} {name_of(pod)}{irreversible_mark(run.losses.get(uid_of(pod))).text}"
 
 
 def _plan_others(plan: Plan, pods: Sequence[Obj]) -> None:
@@ -256,45 +263,90 @@ def _simulate(state: Evidence, run: Drain, place: Place, pods: Sequence[Obj]) ->
         yield f"to make room, the scheduler may preempt {some(victims, 5)}, without a switchover"
 
 
+@dataclass(frozen=True)
+class _CheckedOptions(MemberOptions):
+    checks: drain.Checks | None = None
+
+    @property
+    def has_checks(self) -> bool:
+        return self.checks is not None
+
+
 def _plan_group(plan: Plan, application: Application, pods: Sequence[Obj], evidence: Evidence) -> None:
-    run, ref = plan.drain, ObjectRef.of(application.workloads[0].obj)
-    record, operator = run.record, switching_operator(application)
-    old = next((group for group in record.groups if group.ref == ref), None)
-    reader = GroupReader(run.writer, run.members, application=application)
-    recorded = Recorded(True, old.switchover) if old and old.queries else None
-    names = [] if operator else [*map(name_of, pods)]
-    first = ask_first(reader, drain.get_view(application, evidence), record.options, recorded, names)
-    size = max(application.replicas if application.workloads[0].is_equivalent else 0, old.size if old else 0)
-    group = Group(ref, first.fields["queries"], first.fields["switchover"], size)
-    run.record = replace(record, groups=(*(other for other in record.groups if other is not old), group))
-    leaders, steps = leaders_of(application, first.group.status), []
+    run = plan.drain
+    ref = ObjectRef.of(application.workloads[0].obj)
+    old = next((group for group in run.record.groups if group.ref == ref), None)
+    try:
+        first = _ask_members(run, application, pods, evidence, old)
+    except RefusedError as refusal:
+        reason = " ".join(refusal.reasons)
+        run.stays |= dict.fromkeys(map(uid_of, pods), reason)
+        _leave_group(plan, ref, pods, Stop(reason))
+        return
+    size = application.replicas if application.workloads[0].is_equivalent else 0
+    group = Group(
+        ref,
+        queries=first.fields["queries"],
+        switchover=first.fields["switchover"],
+        size=max(size, old.size if old else 0),
+        workloads=tuple(ObjectRef.of(workload.obj) for workload in application.workloads),
+        needs_checks=first.fields.get("needs_checks", False),
+    )
+    run.record = replace(run.record, groups=(*(other for other in run.record.groups if other is not old), group))
+    if steps := list(_steps_of_group(run, group, application, pods, first)):
+        plan.steps.append(f"{ref.full_name}: {', then '.join(steps)}")
+    plan.notes += [f"{ref.full_name}: {note}" for note in first.notes_for(dry_run=plan.is_dry_run)]
+    plan.notes += _notes_on_group(run, application, pods, leaders_of(application, first.group.status))
+    step = run.step_of_group(group, runs_checks=False)  # A command of the user's runs only after the confirmation.
+    if drain.is_blocker(step):
+        _leave_group(plan, ref, pods, step)
+
+
+def _ask_members(
+    run: Drain, application: Application, pods: Sequence[Obj], evidence: Evidence, old: Group | None
+) -> FirstAnswers:
+    """Raises RefusedError. All pods count for that: one that is not ready now may be when its turn comes."""
+    options = run.record.options
+    return ask_first(
+        GroupReader(run.writer, run.members, application=application),
+        drain.get_view(application, evidence),
+        _CheckedOptions(options.exec, options.no_switchover, options.ignore_problem, run.checks),
+        Recorded(queries=True, switchover=old.switchover) if old and old.queries else None,
+        [name_of(pod) for pod in pods_of(application)],
+        is_live=run.members is not None,
+        switching=[] if switching_operator(application) else [name_of(pod) for pod in pods],
+    )
+
+
+def _leave_group(plan: Plan, ref: ObjectRef, pods: Sequence[Obj], blocker: drain.Step) -> None:
+    plan.is_refused |= isinstance(blocker, Stop)
+    for pod in pods:
+        plan.leave(pod, drain.reason_of(blocker))
+    if not pods:
+        plan.left.append(Left(ref, "", drain.reason_of(blocker)))
+
+
+def _steps_of_group(
+    run: Drain, group: Group, application: Application, pods: Sequence[Obj], first: FirstAnswers
+) -> Iterator[str]:
     status = first.group.status
+    operator = switching_operator(application)
+    leaders = leaders_of(application, status)
     switching = [m.name for m in status.leaders if can_switch_over(m)] if status and group.switchover else []
     for pod in run.in_order(pods, leaders):
         name = name_of(pod)
-        if operator and name in leaders and not record.options.no_switchover:
-            steps.append(f"wait until {operator} has moved the primary away from {name}")
+        if operator and name in leaders and not run.record.options.no_switchover:
+            yield f"wait until {operator} has moved the primary away from {name}"
         elif name in switching:
-            steps.append(f"switch over from {name}")
-        steps.append(_eviction_text(run, pod))
-    if steps:
-        plan.steps.append(f"{ref.full_name}: {', then '.join(steps)}")
-    plan.notes += [f"{ref.full_name}: {note}" for note in first.notes_for(dry_run=plan.is_dry_run)]
-    if len(application.up) == application.replicas:  # Otherwise the drain waits, and the reason is not an outage.
-        plan.notes += filter(None, (application.can_lose([name_of(pod)], budgets=False).reason for pod in pods))
-    plan.notes += _notes_on_group(run, application, pods, leaders)
-    step = run.step_of_group(group)
-    if drain.is_blocker(step):
-        plan.is_refused |= isinstance(step, Stop)
-        for pod in pods:
-            plan.leave(pod, drain.reason_of(step))
-        if not pods:
-            plan.left.append(Left(ref, "", drain.reason_of(step)))
+            yield f"switch over from {name}"
+        yield _eviction_text(run, pod)
 
 
 def _notes_on_group(
     run: Drain, application: Application, pods: Sequence[Obj], leaders: Collection[str]
 ) -> Iterator[str]:
+    if len(application.up) == application.replicas:  # Otherwise the reason is a fault, and not an outage to accept.
+        yield from filter(None, (outage_without(application, name_of(pod)) for pod in pods))
     primaries = [name_of(p) for p in pods_of(application) if name_of(p) in leaders and node_of(p) in run.record.nodes]
     if primaries and (operator := switching_operator(application)):
         yield f"on the cordon, {operator} switches over from {join_words(primaries)}. An abort does not switch back"

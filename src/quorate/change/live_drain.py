@@ -1,15 +1,20 @@
 """The commands of a drain: say beforehand what will block or hurt, ask, run, and report what is left."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from functools import partial
 
 from quorate.change import drain, permissions
 from quorate.change.drain import KIND, Drain, DrainOptions, Left, Record, record_of
 from quorate.change.drain_plan import Place, Plan, make_plan, try_on_server
 from quorate.engine.group_view import SETS
+from quorate.engine.lock import LockedError
 from quorate.engine.report import ChangePrinter
-from quorate.engine.runner import MANAGER
-from quorate.engine.steps import Done, Stop
+from quorate.engine.runner import MANAGER, Show
+from quorate.engine.session import Proposal, Session
+from quorate.engine.steps import Done, RefusedError, Stop
+from quorate.engine.user_checks import UserChecks
 from quorate.errors import UsageError
 from quorate.inputs.given import Input
 from quorate.kube.budgets import BUDGETS
@@ -22,11 +27,20 @@ from quorate.model.fix import ObjectRef
 from quorate.model.wording import join_words, plural, verb
 from quorate.report.document import Paragraph, Span
 from quorate.report.output import progress
+from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import live_writer
 from quorate.sources.members import Members
-from quorate.system.signals import interrupted_by_signals
+from quorate.sources.prometheus import Prometheus
 
 ORDER = "Groups do not wait for each other. Who leads is asked again before each eviction, so the order may change."
+
+
+@dataclass(frozen=True)
+class CheckOptions:
+    """The user's checks of a member: a shell command, and PromQL conditions for the Prometheus of the input."""
+
+    check_command: str = ""
+    check_query: Sequence[str] = ()
 
 
 class LiveDrain:
@@ -65,82 +79,107 @@ class LiveDrain:
     def next_commands(self) -> dict[str, Command]:
         return {action: quorate(KIND, action, *self.names) for action in ("resume", "abort")}
 
-    def begin(self, options: DrainOptions, *, yes: bool, dry_run: bool) -> int:
+    def begin(self, options: DrainOptions, checks: CheckOptions, *, yes: bool, dry_run: bool) -> int:
         if self.record:
             return self.printer.end(
                 "refused", f"a drain of {join_words(self.names)} is in progress", (), self.next_commands
             )
-        return self._start(Record(self.names, "", options), yes=yes, dry_run=dry_run)
+        return self._start(Record(self.names, "", options), checks, yes=yes, dry_run=dry_run)
 
-    def resume(self, options: DrainOptions, *, yes: bool, dry_run: bool) -> int:
+    def resume(self, options: DrainOptions, checks: CheckOptions, *, yes: bool, dry_run: bool) -> int:
         if self.record is None:
             return self._none_in_progress()
         given = {name: value for name, value in vars(options).items() if value != getattr(DrainOptions, name)}
-        given["timeout"] = options.timeout  # It limits one run.
+        given |= {"timeout": options.timeout, "ignore_daemonsets": options.ignore_daemonsets}  # These are not kept.
         record = replace(self.record, nodes=self.names, options=replace(self.record.options, **given), cordons=False)
-        return self._start(record, yes=yes, dry_run=dry_run)
+        return self._start(record, checks, yes=yes, dry_run=dry_run)
 
     def status(self) -> int:
         if self.record is None:
             return self._none_in_progress()
-        self._show_plan(self.record, dry_run=False)
+        self._show_plan(self._make_plan(self.record, CheckOptions(), dry_run=False))
         return self.printer.end(
             "in progress", f"a drain of {join_words(self.names)} is in progress", (), self.next_commands
         )
 
     def abort(self, *, yes: bool, dry_run: bool) -> int:
-        printer, writes = self.printer, [drain.release(n, aborts=True) for n in self.nodes if drain.stored_record(n)]
+        writes = [drain.release(node, aborts=True) for node in self.nodes if drain.stored_record(node)]
         if not writes:
             return self._none_in_progress()
-        self._show_steps([write.summary for write in writes])
         notes = ["evicted pods stay on their new nodes"]
         if kept := [name_of(n) for n in self.nodes if drain.is_cordoned(n) and not ((r := record_of(n)) and r.cordons)]:
             notes.append(
                 f"{join_words(kept)} {verb(kept, 'stays')} cordoned: the drain did not cordon it, or had finished it"
             )
-        printer.note(notes)
-        if dry_run:
-            return printer.planned(notes)
-        if not yes and not printer.ask():
-            return printer.end("declined", "Nothing was changed.")
-        state, result = _interruptible(lambda: drain.abort(self.writer, self.names, printer.step))
-        if isinstance(result, Stop):
-            return printer.end(state, result.reason, notes, {"abort": self.next_commands["abort"]})
-        return printer.end("done", result.summary, notes)
+
+        def show() -> None:
+            self._show_steps([write.summary for write in writes])
+            self.printer.note(notes)
+
+        session = self._session(resumes=True)
+        outcome = session.execute(lambda: Proposal(show, partial(self._abort, session)), yes=yes, dry_run=dry_run)
+        return self.printer.report(outcome, notes, {"abort": self.next_commands["abort"]})
+
+    def _abort(self, session: Session, show: Show) -> Done | Stop:
+        """An uncordon takes no pod down, so it needs no lock. Those of a drain that was killed are removed."""
+        result = drain.abort(self.writer, self.names, show)
+        records = filter(None, map(drain.stored_record, self.nodes))
+        for workload in dict.fromkeys(workload for record in records for workload in record.workloads):
+            with suppress(LockedError, RequestError):  # It is that of another change, or it expires.
+                session.locks.clear(workload)
+        return result
+
+    def _session(self, *, resumes: bool) -> Session:
+        subjects = [ObjectRef.of(node) for node in self.nodes]
+        return Session(KIND, subjects, self.writer, self.printer, resumes=resumes, is_live=self.given.is_live)
 
     def _none_in_progress(self) -> int:
         return self.printer.end(
             "unneeded", f"no drain {f'of {join_words(self.names)} ' if self.names else ''}is in progress"
         )
 
-    def _start(self, record: Record, *, yes: bool, dry_run: bool) -> int:
-        printer, plan = self.printer, self._show_plan(record, dry_run=dry_run)
-        run, notes = plan.drain, plan.notes
-        if (dry_run and plan.left) or (plan.is_refused and not self.record):
-            reason = f"{plural(len(plan.left), 'pod')} cannot be evicted now. Nothing was changed."
-            return printer.end("blocked" if dry_run else "refused", reason, notes)
-        if dry_run:
-            return printer.planned(notes)
-        if not yes and not printer.ask():
-            return printer.end("declined", "Nothing was changed.")
-        state, result = _interruptible(lambda: run.run(printer.step))
-        self._show_left("Left:", [*run.left()])
-        if (
-            isinstance(result, Stop)
-            and state == "stopped"
-            and not (self.record or run.has_written or result.is_refusal)
-        ):
-            return printer.end("refused", f"{result.reason}\nNothing was changed.", notes)
-        if isinstance(result, Stop):
-            return printer.end(state, result.reason, notes, self.next_commands)
-        return printer.end(
-            "done",
-            result.summary,
-            notes,
-            {"use them again" if self.names[1:] else "use it again": kubectl("uncordon", *self.names)},
-        )
+    def _start(self, record: Record, checks: CheckOptions, *, yes: bool, dry_run: bool) -> int:
+        plan = self._make_plan(record, checks, dry_run=dry_run)
+        session = self._session(resumes=self.record is not None)
+        outcome = session.execute(partial(self._propose, plan), yes=yes, dry_run=dry_run)
+        if outcome.state == "planned" and plan.left:
+            return self.printer.end("blocked", _cannot_evict(plan), plan.notes)
+        if outcome.result is not None:
+            self._show_left("Left:", [*plan.drain.left()])
+        if outcome.state == "done":
+            purpose = "use them again" if self.names[1:] else "use it again"
+            return self.printer.end("done", outcome.message, plan.notes, {purpose: kubectl("uncordon", *self.names)})
+        has_begun = self.record is not None or plan.drain.has_begun
+        return self.printer.report(outcome, plan.notes, self.next_commands if has_begun else {})
 
-    def _show_plan(self, record: Record, *, dry_run: bool) -> Plan:
+    def _propose(self, plan: Plan) -> Proposal:
+        """Raises RefusedError. A drain that has cordoned all its nodes goes as far as it can."""
+        if plan.is_refused and not plan.is_dry_run and not all(map(record_of, self.nodes)):
+            self._show_plan(plan)
+            raise RefusedError(_cannot_evict(plan))
+        run = plan.drain
+        return Proposal(partial(self._show_plan, plan), partial(self._run, run), locks=run.record.workloads)
+
+    def _run(self, run: Drain, show: Show) -> Done | Stop:
+        result = run.run(show)
+        if isinstance(result, Stop) and self.record is None and not run.has_begun:
+            self._show_left("Left:", [*run.left()])
+            raise RefusedError(result.reason, "Nothing was changed.")
+        return result
+
+    def _checks(self, options: CheckOptions) -> drain.Checks | None:
+        if not (options.check_command or options.check_query):
+            return None
+        prometheus = Prometheus(self.given.prometheus) if self.given.prometheus else None
+
+        def check(namespace: str, pod: str) -> str:
+            return UserChecks(self.given.cluster, namespace, options.check_query, prometheus, options.check_command)(
+                pod
+            )
+
+        return check
+
+    def _make_plan(self, record: Record, checks: CheckOptions, *, dry_run: bool) -> Plan:
         given = self.given
         with progress() as report:
             report(f"reading {given.cluster.source}")
@@ -151,19 +190,22 @@ class LiveDrain:
                 )
             report("simulating the drain, and querying the members")
             since = record.since or time_text(self.writer.server_time)
-            run = Drain(self.writer, Members.of(given.cluster) if given.is_live else None, replace(record, since=since))
+            members = Members.of(given.cluster) if given.is_live else None
+            run = Drain(self.writer, members, replace(record, since=since), self._checks(checks))
             plan = make_plan(state, run, self.place, dry_run=dry_run)
             if record.options.server_dry_run and given.is_live:
                 try_on_server(plan)
         if unread := [resource for resource in (SETS, BUDGETS, CLAIMS, VOLUMES) if not state.was_read(resource)]:
             plan.notes.append(f"not read, so the plan ignores them: {', '.join(unread)}")
+        return plan
+
+    def _show_plan(self, plan: Plan) -> None:
         cordons = [name_of(node) for node in self.nodes if not drain.is_cordoned(node)]
-        self._show_steps([f"cordon {join_words(cordons)}"] * bool(cordons) + plan.steps)
+        self._show_steps([f"cordon {join_words(cordons)}", *plan.steps] if cordons else plan.steps)
         if plan.steps:
             self.printer.say(ORDER)
         self.printer.note(plan.notes)
         self._show_left("Cannot be evicted now:", plan.left)
-        return plan
 
     def _show_steps(self, steps: Sequence[str]) -> None:
         self.printer.data["steps"] = list(steps)
@@ -183,10 +225,5 @@ class LiveDrain:
             )
 
 
-def _interruptible(act: Callable[[], Done | Stop]) -> tuple[str, Done | Stop]:
-    """Return the result, after the state of the report in case it is a Stop."""
-    try:
-        with interrupted_by_signals():
-            return "stopped", act()
-    except KeyboardInterrupt as interrupt:
-        return "interrupted", Stop(f"interrupted\n{interrupt}".rstrip())
+def _cannot_evict(plan: Plan) -> str:
+    return f"{plural(len(plan.left), 'pod')} cannot be evicted now. Nothing was changed."

@@ -6,12 +6,11 @@ import click
 
 from quorate.cli.changes import WithVerbs, change_options, member_options
 from quorate.cli.inputs import input_options
-from quorate.cli.options import output_option
-from quorate.cli.parsing import DURATION, TYPED, Parsed, combined, flag, option, section
+from quorate.cli.options import output_option, prometheus_option
+from quorate.cli.parsing import DURATION, TYPED, Parsed, combined, flag, option, refuse_if, repeatable, section
 from quorate.inputs.given import Input
 
 if TYPE_CHECKING:
-    from quorate.change.drain import DrainOptions
     from quorate.change.live_drain import LiveDrain
 
 EXIT_CODES = "Exit codes: 0 done or planned; 1 refused, or pods are left or would be; 2 error; 130 interrupted."
@@ -21,11 +20,13 @@ Examples:
   quorate drain node-1 node-2 --ignore-daemonsets --timeout=20m
   quorate drain -l pool=old
   quorate drain node-1 --allow-pending
+  quorate drain node-1 --check-command './in-sync $NAMESPACE $POD'
   quorate drain resume node-1
 
 The drain is simulated first. Nothing is changed until you confirm the plan and every group can do without its pod. Then all
 nodes are cordoned, and stay so. Leaders are switched over, and each evicted member must catch up before the next of its group.
-No option of kubectl drain skips these checks.
+No option of kubectl drain skips these checks. Replicated software whose members cannot be queried needs a check of yours, or
+--no-exec.
 
 {EXIT_CODES}
 """
@@ -62,6 +63,9 @@ kubectl_options = section(
 drain_options = combined(
     flag("--allow-pending", help="Also evict pods that cannot start elsewhere, as for a reboot: one member per group."),
     flag("--ignore-simulation", help="Try evictions that the simulation rules out, e.g. with a node autoscaler."),
+    option("--check-command", default="", help="Shell command that must succeed for each member $POD in $NAMESPACE."),
+    repeatable("--check-query", metavar="PROMQL", help="Condition that must hold for each member $POD (repeatable)."),
+    prometheus_option("for --check-query"),
     member_options,
     kubectl_options,
 )
@@ -74,9 +78,9 @@ def _example(verb: str) -> str:
 @click.group(cls=WithVerbs, epilog=EPILOG)
 @drain_options
 @change_options()
-def drain(given: Input, output: str, yes: bool, dry_run: bool, **options: Any) -> int:
+def drain(given: Input, **options: Any) -> int:
     """Drain nodes: switch leaders over, and evict one member of each group at a time."""
-    return _live(given, output, begins=True).begin(_options(**options), yes=yes, dry_run=dry_run)
+    return _run(given, begins=True, **options)
 
 
 @drain.command(epilog=_example("status"))
@@ -90,9 +94,9 @@ def status(given: Input, output: str) -> int:
 @drain.command(epilog=_example("resume"))
 @drain_options
 @change_options()
-def resume(given: Input, output: str, yes: bool, dry_run: bool, **options: Any) -> int:
-    """Continue a drain. It keeps its options, and takes further ones."""
-    return _live(given, output).resume(_options(**options), yes=yes, dry_run=dry_run)
+def resume(given: Input, **options: Any) -> int:
+    """Continue a drain. It keeps its options, and takes further ones. Pass its checks and --timeout again."""
+    return _run(given, begins=False, **options)
 
 
 @drain.command(epilog=_example("abort"))
@@ -106,14 +110,19 @@ def _was_typed(word: str) -> bool:
     return word in click.get_current_context().meta[TYPED]
 
 
-def _options(*, ignore_daemonsets: bool, chunk_size: int | None, **options: Any) -> "DrainOptions":
+def _run(given: Input, *, begins: bool, output: str, yes: bool, dry_run: bool, **options: Any) -> int:
     from quorate.change.drain import DrainOptions
+    from quorate.change.live_drain import CheckOptions
 
-    return DrainOptions(
-        ignore_daemonsets=ignore_daemonsets or not _was_typed("--ignore-daemonsets=false"),
-        server_dry_run=_was_typed("--dry-run=server"),
-        **options,
-    )
+    checks = CheckOptions(options.pop("check_command"), options.pop("check_query"))
+    refuse_if(checks.check_query and not given.prometheus, "--check-query needs --prometheus URL")
+    if (chunk_size := options.pop("chunk_size")) is not None:
+        given.cluster.page_size = chunk_size
+    options["ignore_daemonsets"] = not _was_typed("--ignore-daemonsets=false")
+    options["server_dry_run"] = _was_typed("--dry-run=server")
+    live = _live(given, output, begins=begins)
+    start = live.begin if begins else live.resume
+    return start(DrainOptions(**options), checks, yes=yes, dry_run=dry_run)
 
 
 def _live(given: Input, output: str, *, begins: bool = False) -> "LiveDrain":

@@ -71,6 +71,7 @@ def ask_first(
     pods: Collection[str] | None = None,
     *,
     is_live: bool = True,
+    switching: Collection[str] | None = None,
 ) -> FirstAnswers:
     """Query the members, and decide what the change relies on. Raises RequestError, UsageError.
 
@@ -79,6 +80,7 @@ def ask_first(
 
     pods      the names of those that will be restarted; by default all of the StatefulSet
     is_live   False for manifests and dumps, whose plan only notes that refusal
+    switching   those of `pods` that the change itself switches over if they lead; by default all
     """
     if wrong := [id for id in options.ignore_problem if id not in IGNORABLE]:
         raise UsageError(f"--ignore-problem {wrong[0]}: expected one of {', '.join(IGNORABLE)}")
@@ -103,7 +105,8 @@ def ask_first(
     own = view.members.values() if pods is None else pods
     if demanded or has_answers(status):
         notes = [*_notes_on_members(status)]
-        if leader := next((m for m in status.leaders if m.name in own and candidates(m)), None):
+        switching = own if switching is None else switching
+        if leader := next((m for m in status.leaders if m.name in switching and candidates(m)), None):
             note, fields["switchover"] = _note_on_switchover(leader, is_wanted=switchover)
             notes.append(note)
         return FirstAnswers(group, tuple(notes), fields | {"queries": True})

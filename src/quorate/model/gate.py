@@ -146,6 +146,11 @@ def needs_answers(application: Application) -> bool:
     return application.holds_data or application.rules.votes > 1
 
 
+def outage_without(application: Application, pod: str) -> str | None:
+    """Return the outage that lasts as long as this pod is down, even if it may go; None if the others serve."""
+    return application.can_lose([pod], budgets=False).reason or None
+
+
 def has_answers(status: GroupStatus) -> bool:
     """Whether the members can be asked. One that is too slow can: that is a problem of the group."""
     return any(member.answer.outcome in ("answered", *LATE) for member in status.members)
