@@ -549,6 +549,14 @@ def test_a_pod_that_does_not_go_can_be_skipped_but_still_counts_as_down() -> Non
     assert "only one member" in scene.drain("node-1", skip_wait_for_delete_timeout=5)["db-1"]
 
 
+def test_a_node_that_is_down_is_drained_if_the_wait_may_be_skipped() -> None:
+    scene = Scene()
+    scene.world.client().patch("nodes", "", "node-0", {"metadata": {"annotations": {DOWN: "true"}}})
+    scene.world.run_for(2 * MINUTE)
+    assert scene.drain("node-0", skip_wait_for_delete_timeout=5) == {}
+    assert scene.steps_done == ["evict db-0"]
+
+
 def bare_pod(name: str, image: str, **metadata: Any) -> Obj:
     return {**BARE, "metadata": {"name": name, "namespace": NAMESPACE, **metadata}, "spec": template("", image)["spec"]}
 

@@ -393,7 +393,8 @@ class Drain:
         if self._is_empty:
             writes = (release(node, aborts=False) for node in nodes.values() if stored_record(node))
             return next(writes, None) or Done(f"drained {join_words(self.record.nodes)}")
-        if first := self._until_cordoned(nodes):
+        first: Step = self._until_cordoned(nodes)
+        if first:
             if isinstance(first, Do) and not self._has_written and not all(map(record_of, nodes.values())):
                 first = self._before_cordon() or first
             self.has_begun |= isinstance(first, Do)

@@ -29,7 +29,7 @@ from quorate.engine.runner import (
     send,
 )
 from quorate.engine.steps import Act, Ask, Begin, Check, Decision, Do, Done, Machine, Stop, SwitchOver, Wait
-from quorate.engine.view import SetView, read_view
+from quorate.engine.view import SetView, read_view, record_ref
 from quorate.inputs.simulation import simulated_members
 from quorate.kube import Obj
 from quorate.kube.clock import MILLISECOND, MINUTE, SECOND, Duration, Instant
@@ -37,7 +37,7 @@ from quorate.kube.errors import StatusError
 from quorate.kube.indexer import key_of
 from quorate.kube.objects import field_at, labels_of, name_of, uid_of
 from quorate.kube.pod import is_ready, is_terminating
-from quorate.kube.stateful_sets import PODS, parse_pod_name
+from quorate.kube.stateful_sets import LOCK_LABEL, PODS, parse_pod_name
 from quorate.kube.volume_snapshots import SNAPSHOTS
 from quorate.model.evidence import FORBIDDEN, Evidence, ListRequest
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
@@ -250,6 +250,9 @@ def rehearse(
 ) -> Rehearsal:
     """Act in the simulated cluster and watch the pods. A write that its API server refuses is the result, as a Stop."""
     writer = CopyWriter(world)
+    lock = writer.read(record_ref(namespace, name))
+    if lock and LOCK_LABEL in labels_of(lock):  # The session decides whether it still holds.
+        writer.send(Delete(ObjectRef.of(lock)), "", "", dry_run=False)
     view = read_view(writer, namespace, name)
     members, started = Members(world, view), writer.now
     events: list[Event] = []
