@@ -173,6 +173,8 @@ class LiveChange:
         state = _Progress(list(notes))
 
         def simulate() -> Proposal:
+            if view.record is None and self.given.is_live:
+                session.locks.check(view.ref)  # Beside another change, the simulation may fail for a misleading reason.
             self._simulate(state, begin, new, group, dry_run=dry_run)
             title = self._judge_simulation(state, must_work=yes and must_work, overrules=overrules)
             return Proposal(
