@@ -11,10 +11,9 @@ import orjson
 
 from quorate.errors import QuorateError, UsageError
 from quorate.inputs.given import Input
-from quorate.model.command import naming_cluster
+from quorate.model.command import RequestOptions, naming_cluster
 from quorate.model.finding import Finding, Observed, Simulated, Unknown
 from quorate.model.not_judged import NotJudged
-from quorate.model.request_options import RequestOptions
 from quorate.report.formats import Formats
 from quorate.sources.software_dir import using
 from quorate.system.workers import workers

@@ -13,8 +13,7 @@ from quorate.cli.options import complete_target, contexts, listed, object_names,
 from quorate.cli.parsing import PATH, Decorator, argument, combined, flag, gathered, option, repeatable, section
 from quorate.errors import QuorateError, UsageError
 from quorate.inputs.given import Input
-from quorate.model.command import naming_cluster
-from quorate.model.request_options import RequestOptions
+from quorate.model.command import RequestOptions, naming_cluster
 
 
 @overload

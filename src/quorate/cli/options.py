@@ -29,7 +29,7 @@ from quorate.cli.parsing import (
 )
 from quorate.kube.objects import labels_of, name_of
 from quorate.kube.versions import DEFAULT, RANGE
-from quorate.model.request_options import RequestOptions
+from quorate.model.command import RequestOptions
 from quorate.report.output import echo
 
 if TYPE_CHECKING:

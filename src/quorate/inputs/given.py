@@ -16,8 +16,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from quorate.errors import UsageError
-from quorate.model.command import KubeconfigOptions
-from quorate.model.request_options import NO_OPTIONS, RequestOptions
+from quorate.model.command import NO_OPTIONS, KubeconfigOptions, RequestOptions
 from quorate.model.wording import some
 from quorate.system.repository import refuse_links_out
 

@@ -18,10 +18,10 @@ from quorate.model.evidence import Evidence, without_empty_spec
 from quorate.model.references import referenced_objects
 from quorate.simulator.apiserver.store import Store
 from quorate.simulator.bootstrap import NAMESPACES, bootstrap_objects
+from quorate.simulator.inferred_objects import inferred_objects, is_forbidden, without_placement
 from quorate.simulator.nodes.csi.driver import DISK_DRIVER, DRIVER, FAULT
 from quorate.simulator.nodes.csi.snapshotter import RESTORE_SIZE
 from quorate.simulator.nodes.simulated.annotations import REGISTRY_DOWN
-from quorate.simulator.stand_ins import is_forbidden, stand_ins, without_placement
 from quorate.simulator.world import World, create_world
 from quorate.simulator.world_config import WorldConfig
 
@@ -40,7 +40,7 @@ def copy_cluster(
     entries = [(r, simulated(r, obj)) for r in evidence.objects.resources() for obj in evidence.list(r)]
     if infers:
         created = time_text(evidence.now)
-        entries += [(r, with_metadata(obj, creationTimestamp=created)) for r, obj in stand_ins(evidence, new)]
+        entries += [(r, with_metadata(obj, creationTimestamp=created)) for r, obj in inferred_objects(evidence, new)]
     if infers and is_forbidden(evidence, "nodes"):
         config = replace(config, ignores_placement=True)
         entries = [(resource, without_placement(resource, obj)) for resource, obj in entries]

@@ -59,7 +59,7 @@ class World:
             kubernetes=config.kubernetes,
         )
         if config.ignores_placement:
-            from quorate.simulator.stand_ins import IGNORE_PLACEMENT
+            from quorate.simulator.inferred_objects import IGNORE_PLACEMENT
 
             self.server.add_mutating_plugin(IGNORE_PLACEMENT)
         lag = self.rng.stream("lag") if config.lag else None

@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 
 from quorate.kube import Obj, api_resources
+from quorate.model.command import RequestOptions
 from quorate.model.fix import Delete, Evict, ObjectRef
-from quorate.model.request_options import RequestOptions
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connect import connect
 from quorate.sources.cluster.connection import RequestError

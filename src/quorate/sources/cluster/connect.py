@@ -7,7 +7,7 @@ from pathlib import Path
 from urllib.parse import quote
 
 from quorate.kube.suggestions import nearest
-from quorate.model.request_options import NO_OPTIONS, RequestOptions
+from quorate.model.command import NO_OPTIONS, RequestOptions
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ApiConnection, ClusterError
 from quorate.sources.cluster.kubeconfig import Entry, Kubeconfig, load_kubeconfig, user_credentials

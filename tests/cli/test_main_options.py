@@ -12,8 +12,7 @@ from tests.change.cluster import NAMESPACE, statefulset
 from tests.cli.test_main_grammar import COMMANDS, WITHOUT_WORKLOADS, options_of
 
 from quorate.cli.main import main
-from quorate.model.command import KubeconfigOptions, command, kubectl, quorate
-from quorate.model.request_options import RequestOptions
+from quorate.model.command import KubeconfigOptions, RequestOptions, command, kubectl, quorate
 from quorate.report import debug_log
 from quorate.sources.manifests import programs
 from quorate.testing import Cluster

@@ -32,7 +32,7 @@ def is_forbidden(evidence: Evidence, resource: str) -> bool:
     return evidence.why_unread(resource) == FORBIDDEN
 
 
-def stand_ins(evidence: Evidence, new: Sequence[Obj]) -> Iterator[tuple[str, Obj]]:
+def inferred_objects(evidence: Evidence, new: Sequence[Obj]) -> Iterator[tuple[str, Obj]]:
     """Yield (resource, object) for the lists that were forbidden. `new` are the StatefulSets that will be written."""
     workloads = [*evidence.list("statefulsets.apps"), *new]
     claims = evidence.list(CLAIMS)

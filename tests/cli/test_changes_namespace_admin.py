@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 from tests.change.cluster import NAMESPACE, statefulset
-from tests.cli.test_common_options import Result, Run
+from tests.cli.test_main_options import Result, Run
 
 from quorate.cli.main import main
 from quorate.kube import Obj
