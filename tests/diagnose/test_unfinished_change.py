@@ -3,11 +3,15 @@
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 from tests.diagnose.test_diagnosing_readers import diagnose_live
 
+from quorate.diagnose.advice.following import advised
+from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
+from quorate.diagnose.hypothesis import Assessment
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.kube.clock import MINUTE
 from quorate.kube.stateful_sets import RECORD_LABEL
+from quorate.model.fix import Fix, Patch
 from quorate.model.kubectl import shell_lines
 from quorate.model.target import Target
 
@@ -61,3 +65,17 @@ def test_a_set_that_an_interrupted_resize_has_deleted() -> None:
         found = diagnose_live(cluster, request)
         assert found.exit_code == 1 and "no lost pod is replaced" in found.diagnoses[0].headline
         assert {f.cause for d in found.diagnoses for f in d.findings} == {"change-unfinished"}
+
+
+def test_no_advice_patches_a_set_while_its_change_is_recorded() -> None:
+    cluster = ScenarioCluster(2)
+    name = cluster.statefulset()
+    meta = {"labels": {RECORD_LABEL: "resize"}}
+    cluster.create("configmaps", "v1", "ConfigMap", f"quorate-change-{name}", {}, metadata=meta, data={})
+    evidence = cluster.evidence()
+    case = Case(evidence, evidence.get("statefulsets.apps", NAMESPACE, name))
+    patch = Patch(case.ref, {"spec": {"template": {"metadata": {"annotations": {"mode": "safe"}}}}})
+    assessment = Assessment().proves("its log says so", "log")
+    advice = advised(case, assessment.finding("it has the wrong mode", Fix("Set the mode", (patch,)))).advice
+    assert shell_lines(advice.steps) == ("quorate resize abort statefulset/db -n prod",)
+    assert "quorate resize resume" in advice.title

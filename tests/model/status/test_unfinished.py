@@ -130,3 +130,10 @@ def test_watch_finds_a_stateful_set_that_was_deleted_before_it_started(cluster):
     cluster.run(30 * MINUTE)
     shown = Monitored(cluster)["db"]
     assert (shown.state, shown.ready, shown.problem.check) == ("problem", 3, "change-unfinished")
+
+
+def test_an_upgrade_behind_a_leftover_partition_is_no_canary(cluster, reports):
+    freeze(cluster)
+    cluster.annotate_template(SETS, "db", **{"ready-after": "1s"})
+    cluster.run(MINUTE)
+    assert [(report.exit_code, report.findings[0].check) for report in reports()] == [(1, "partition-forgotten")] * 2

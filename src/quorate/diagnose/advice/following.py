@@ -11,6 +11,7 @@ from quorate.diagnose.advice.steps import changed_container, corrects_template, 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.rollouts import KINDS_WITH_REVISIONS, blocking_pods, replaceable_pods, with_rollback
+from quorate.diagnose.unfinished_change import deferred, unfinished_change
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.objects import containers_in, controller_of, status_of
 from quorate.kube.pod import container_statuses, grace_period
@@ -56,7 +57,9 @@ def advised(case: Case, finding: Hypothesis) -> Hypothesis:
     finding = advise_at_source(case, replace(finding, advice=advice))
     advice = finding.advice
     changes = [step for step in advice.steps if isinstance(step, Patch) and _is_own_template(case, step)]
-    if is_update or changes:
+    if change := unfinished_change(case):
+        advice = deferred(advice, change)
+    elif is_update or changes:
         advice = _with_broken_first(case, advice, changes)
     elif is_problem and advice.title:
         advice = _with_warning(case, advice)

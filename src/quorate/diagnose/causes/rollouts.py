@@ -158,7 +158,7 @@ def partition_forgotten(case: Case) -> Hypothesis | None:
     return assessment.finding(sentence, advice)
 
 
-def _leftover_partition(case: Case) -> Hypothesis:
+def _leftover_partition(case: Case) -> Hypothesis | None:
     field = f"{case.label} spec.updateStrategy.rollingUpdate.partition"
     assessment = Assessment().proves(f"partition is {case.partition}, which a resize or rollout by Quorate sets", field)
     if case.was_read("configmaps"):

@@ -235,7 +235,7 @@ def _healthy(hidden: Sequence[Diagnosis], adjective: str) -> Iterator[Block]:
     for members in dict.fromkeys(d.members for d in hidden if _says_more(d.members)):
         yield _line(f"{some([d.title for d in hidden if d.members == members], MAX_NAMES)}: {members}", "dim")
     if steps := next((d.next_steps for d in hidden if d.next_steps), ()):
-        yield from (Paragraph(MORE), *code(shell_lines(steps)))
+        yield from (Paragraph("Next, run:" if unread else MORE), *code(shell_lines(steps)))
 
 
 def _table(diagnoses: Sequence[Diagnosis]) -> Block:
