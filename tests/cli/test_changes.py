@@ -433,6 +433,7 @@ def test_what_a_dump_lacks_is_unknown(cluster: Cluster, offline: Run) -> None:
 
 
 def test_a_kept_restore_test_is_cleaned_up_but_not_by_a_dry_run(run: Run) -> None:
+    assert run("claims", "backup", "data-db-0")[0] == 0
     words = ("claims", "restore-test", "sts/db", "-o", "json")
     steps = ("--keep --yes", "--clean-up --dry-run", "--clean-up", "--clean-up")
     states = [json.loads(run(*words, *step.split())[1])["state"] for step in steps]

@@ -22,7 +22,7 @@ def next_step(view: SetView, sizes: Mapping[str, str]) -> Do | Wait | None:
         if claim is not None and can_lower_request(claim, sizes[template]):
             return _request(f"lower the request of PVC {name_of(claim)} to {sizes[template]}", claim, sizes[template])
     steps = (_expand(view, ordinal, template, sizes[template]) for ordinal, template in members)
-    return next(filter(None, steps), None)
+    return next((step for step in steps if step is not None), None)
 
 
 def _expand(view: SetView, ordinal: int, template: str, size: str) -> Do | Wait | None:
