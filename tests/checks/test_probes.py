@@ -13,6 +13,7 @@ from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.times import time_text
 from quorate.model.evidence import Evidence, collect
 from quorate.model.finding import Finding
+from quorate.model.fix import new_object
 
 READINESS, LIVENESS, GRACE = "readiness-probe-missing", "liveness-probe-wrong", "grace-too-short"
 TCP = {"tcpSocket": {"port": 5432}}
@@ -292,3 +293,41 @@ def test_loki_is_not_ready_while_it_replays_its_log(path: str, severities: list[
     probe = {"exec": None, "httpGet": {"path": path, "port": 3100}}
     obj = variant(LIVENESS, {"image": "grafana/loki:2.6.1", "livenessProbe": probe}, notes={})
     assert [f.severity for f in detected(LIVENESS, manifests([obj]))] == severities
+
+
+def group_without_probe(image: str, policy: str, **container: Any) -> list[Obj]:
+    """Return a StatefulSet whose manifest names no member, and its headless Service."""
+    labels = {"app": "db"}
+    pod = {"containers": [{"name": "db", "image": image, **container}]}
+    spec = {
+        "serviceName": "db",
+        "replicas": 3,
+        "podManagementPolicy": policy,
+        "selector": {"matchLabels": labels},
+        "template": {"metadata": {"labels": labels}, "spec": pod},
+    }
+    return [
+        new_object("apps/v1", "StatefulSet", "db", spec=spec),
+        new_object("v1", "Service", "db", spec={"clusterIP": "None", "selector": labels}),
+    ]
+
+
+REPLICA_SET = {"image": "mongo:7.0.14", "args": ["--replSet", "rs0"]}
+BROKERS = {"image": "rabbitmq:4.1", "env": [{"name": "RABBITMQ_ERLANG_COOKIE", "value": "x"}]}
+
+
+@pytest.mark.parametrize(
+    "server", [REPLICA_SET, BROKERS, {"image": "zookeeper:3.9"}, {"image": "quay.io/coreos/etcd:v3.5.17"}]
+)
+def test_a_new_member_keeps_its_dns_name_under_the_written_probe(server: Obj) -> None:
+    objects = group_without_probe(policy="Parallel", **server)
+    (finding,) = detected(READINESS, manifests(objects))
+    _, service = finding.fix.edits
+    assert service.new["spec"]["publishNotReadyAddresses"] and finding.fix.written == "always"
+    (finding,) = detected(READINESS, manifests(objects[:1]))
+    assert finding.fix.written == "never" and "publishNotReadyAddresses" in finding.fix.risk
+
+
+def test_no_probe_is_written_that_waits_for_pods_which_ordered_ready_holds_back() -> None:
+    (finding,) = detected(READINESS, manifests(group_without_probe(policy="OrderedReady", **BROKERS)))
+    assert finding.fix.written == "never" and "OrderedReady" in finding.fix.risk

@@ -13,6 +13,7 @@ from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
+from tests.disruptive_prose import ungated_in
 
 from quorate.cli.main import app
 from quorate.diagnose.case import Case
@@ -31,6 +32,7 @@ def _no_printed_fix_fails_the_gate(monkeypatch: pytest.MonkeyPatch) -> Iterator[
         findings, unexamined = findings_of(case)
         decisions = ((finding.cause, gate(case.evidence, finding.advice.actions)) for finding in findings)
         refused.extend((cause, decision.reason) for cause, decision in decisions if not decision)
+        refused.extend((finding.cause, words) for finding in findings for words in ungated_in(finding.advice))
         return findings, unexamined
 
     monkeypatch.setattr("quorate.diagnose.engine.findings_of", checked)

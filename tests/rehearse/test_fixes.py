@@ -609,3 +609,9 @@ def test_the_command_to_replace_a_set_names_its_namespace(etcd) -> None:
     given = given_of(etcd)
     fix = combine(given, "prod/etcd", ["parallel"])
     assert fix is not None and "kubectl delete statefulset/etcd -n prod --cascade=orphan" in fix.why
+
+
+def test_a_readiness_probe_comes_with_dns_names_for_unready_members(etcd) -> None:
+    etcd.without_probe().service["spec"].pop("publishNotReadyAddresses")
+    (service,) = [edit.new for edit in proposed(etcd, "readiness").fix.edits if edit.ref.kind == "Service"]
+    assert service["spec"]["publishNotReadyAddresses"]

@@ -386,7 +386,8 @@ def _judged(candidate: Candidate, proof: Proof) -> Finding | None:
         )
     edits = {id(change): _as_written(change, finding, place, given) for change in finding.fix.edits}
     fix = replace(finding.fix, steps=tuple(edits.get(id(step), step) for step in finding.fix.steps))
-    fix = _gated(fix, scope) if scope.is_live and not (workload and workload.operator) else fix
+    is_left_to_operator = workload is not None and workload.operator and fix.edits
+    fix = _gated(fix, scope) if scope.is_live and not is_left_to_operator else fix
     if workload is not None and workload.operator and workload.operator_entry is None:
         # What an unknown operator does in a failure is not simulated.
         severity = mildest(severity, "warning")
@@ -411,7 +412,7 @@ def _gated(fix: Fix, scope: Scope) -> Fix:
     decision = gate(scope.evidence, fix.actions)
     restarted = (scope.workload(change.ref) for change in fix.edits if restarts_pods(change, change.new))
     danger = next((text for workload in filter(None, restarted) if (text := _restart_danger(workload, fix))), "")
-    reason = danger or decision.reason
+    reason = danger or ". ".join(filter(None, (decision.reason, decision.remediation)))
     risk = f"{reason}. {fix.risk[:1].upper()}{fix.risk[1:]}".removesuffix(". ") if reason else fix.risk
     if decision and not danger:
         return replace(fix, risk=risk)

@@ -34,7 +34,7 @@ from quorate.kube.selectors import matches, selector
 from quorate.kube.stateful_sets import is_on_delete, ordinals, partition_of
 from quorate.kube.suggestions import nearest
 from quorate.model.application import Application
-from quorate.model.command import get
+from quorate.model.command import get, quorate
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Create, Delete, Edit, Fix, ObjectRef, Patch, Wait, create_service, edit, set_annotations
 from quorate.model.leaders import has_leading_label
@@ -295,6 +295,9 @@ def on_delete_drift(
     risk = "deleting a pod bypasses PDBs: first check that the others are in sync"
     if application is not None and application.restart_is_manual:
         risk += f"; after each restart, {application.manual_step('restart')}"
+    elif workload["kind"] == "StatefulSet" and not workload["metadata"].get("ownerReferences"):
+        ref = ObjectRef.of(workload)
+        risk += f". This checks that, and replaces all of them: {quorate('rollout', ref.argument, n=ref.namespace)}"
     title = "delete the old pods one at a time, leader last, and wait until all are ready after each"
     return old, Fix(title, (Delete(ObjectRef.of(next_to_replace(old))),), risk)
 

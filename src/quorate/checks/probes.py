@@ -8,7 +8,7 @@ from functools import partial
 
 from quorate.checks.check import check
 from quorate.checks.misconfigurations import PUBLISH, is_headless
-from quorate.checks.network.names import member_name_in_use
+from quorate.checks.network.names import discovery_in_use, member_name_in_use
 from quorate.checks.resources import PODS
 from quorate.checks.rollouts import container_field, restart_caveat
 from quorate.checks.scope import AuditedWorkload, Scope
@@ -78,6 +78,50 @@ def add_readiness_probe(workload: Workload, application: Application) -> Patch |
         return None
     probe = {**health_check, "periodSeconds": health_check.get("periodSeconds", 5)}
     return edit_container(workload.obj, main["name"], {"readinessProbe": probe})
+
+
+def services_to_publish(workload: Workload, application: Application) -> list[Obj]:
+    """Return the headless Services that need publishNotReadyAddresses once the members have a readiness probe.
+
+    A new member is not ready until the others have reached it. Their list of names may be in their data, so the manifests
+    need not show it. Clients lose nothing: without a probe these Services have published every running pod.
+    """
+    if application.is_single or not application.is_known or application.software.leadership == "separate":
+        return []
+    return [service for service in workload.services if _hides_unready_pods(service)]
+
+
+def probe_hazard(workload: Workload, application: Application) -> str | None:
+    """Return how the probe of `add_readiness_probe` could keep members from starting; None if it can be written."""
+    if application.is_single:
+        return None
+    software = application.software
+    known = _known_probe(workload, application)
+    needs_peers = known is not None and known.after_join and workload.needs_peers_for("joined")
+    needs_bootstrap = any(step.after == "full stop" for step in software.members.manual_steps)
+    if workload.ordered and (needs_peers or needs_bootstrap):
+        return f"after a full restart {software.name} may wait for its peers, but OrderedReady creates them only when the first pod is ready: test that first"
+    service = workload.obj["spec"].get("serviceName")
+    if service and workload.governing_service is None and (needs_peers or _needs_membership(workload, application)):
+        return f"Service {service} was not read: without publishNotReadyAddresses on it, a new member gets no DNS name and never joins"
+    return None
+
+
+def first_start_note(workload: Workload, application: Application) -> str | None:
+    """Return what the probe of `add_readiness_probe` changes for a new installation; None if nothing."""
+    if application.is_single or not workload.ordered or not _needs_membership(workload, application):
+        return None
+    return "Under OrderedReady, initialize a new group with its first pod alone, and add each further pod as it starts"
+
+
+def _needs_membership(workload: Workload, application: Application) -> bool:
+    """Whether the probe of `add_readiness_probe` passes only with the help of other members."""
+    change = add_readiness_probe(workload, application)
+    return change is not None and workload.needs_peers_for(Workload(change.new).probe_scope)
+
+
+def _hides_unready_pods(service: Obj) -> bool:
+    return is_headless(service) and not service["spec"].get("publishNotReadyAddresses")
 
 
 def is_probe_tried(workload: Workload, application: Application) -> bool:
@@ -348,25 +392,28 @@ def _readiness_fix(lacking: Sequence[AuditedWorkload], probes: tuple[Edit, ...])
     """With a probe, a starting pod has no DNS record, and under OrderedReady it blocks the next pod."""
     first, names = lacking[0], join_words(w.name for w in lacking)
     assert first.application is not None
-    services = {name_of(s): s for w in lacking if (s := _service_that_would_hide(w)) is not None}
+    services = {name_of(s): s for w in lacking for s in services_to_publish(w, first.application)}
+    services |= {name_of(s): s for w in lacking if (s := _service_that_would_hide(w)) is not None}
     published = tuple(edit(s, PUBLISH) for s in services.values())
     title = f"add a readiness probe to {names} that checks the pod itself, not its peers"
     title += f", and set publishNotReadyAddresses on Service {join_words(services)}" if services else ""
     is_tried = not probes or all(is_probe_tried(w, first.application) for w in lacking)
     fix = Fix(title, probes and probes + published, risk=with_warning(restart_caveat(first), "probe", is_tried))
-    software = first.application.software
-    if first.ordered and any(step.after == "full stop" for step in software.members.manual_steps):
-        caveat = f"after a full restart {software.name} may wait for its peers, but OrderedReady creates them only when the first pod is ready: test that first. Also, {fix.risk}"
-        return replace(fix, risk=caveat, written="never")
+    for workload in lacking:
+        if hazard := probe_hazard(workload, first.application):
+            return replace(fix, risk=f"{hazard}. Also, {fix.risk}", written="never")
+    if note := first_start_note(first, first.application):
+        return replace(fix, risk=f"{fix.risk}. {note}")
     return fix
 
 
 def _service_that_would_hide(workload: AuditedWorkload) -> Obj | None:
     """Return its headless Service if the names of members are in use, and it gives names only to those that are ready."""
     service = workload.governing_service
-    if service is None or not is_headless(service) or service["spec"].get("publishNotReadyAddresses"):
+    if service is None or not _hides_unready_pods(service):
         return None
-    return service if member_name_in_use(workload, name_of(service)) else None
+    name = name_of(service)
+    return service if member_name_in_use(workload, name) or discovery_in_use(workload, name) else None
 
 
 def _is_ready_at_once(workload: AuditedWorkload) -> bool:

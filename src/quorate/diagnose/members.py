@@ -5,20 +5,15 @@ from quorate.diagnose.logs.problems import LoggedProblem, logged_problems
 from quorate.diagnose.logs.trouble import lasting_errors, slowdown_of
 from quorate.kube import Obj
 from quorate.kube.budgets import is_healthy
-from quorate.kube.objects import labels_of, name_of
-from quorate.kube.regexes import lazy_regex
-from quorate.model.logs.messages import messages_of
 from quorate.model.status.calls import status_section
 from quorate.model.status.fallbacks import SOURCES
 from quorate.model.status.group import GroupStatus, Problem
 from quorate.model.status.health import Health, health_of, stopped_monitors
+from quorate.model.storage.copies import primaries_among
 from quorate.model.wording import join_words, plural
 from quorate.model.workload import Workload
 
 NOT_ASKED = "the members were not asked"
-PRIMARY = lazy_regex(r"(?i)^(?:primary|master|leader|writer|rw)$")
-REPLICA = lazy_regex(r"(?i)^(?:replica|slave|standby|secondary|follower|reader|read|ro)$")
-"""Values of the labels by which operators and charts tell the members apart."""
 
 
 @per_case
@@ -98,14 +93,7 @@ def members_of(case: Case) -> list[Obj]:
 
 def roles_of(case: Case) -> dict[str, bool]:
     """Return for each member whose role is known whether it is a primary: by its own answer, or else by its labels."""
-    roles = {}
-    for pod in members_of(case):
-        values = [str(value) for value in labels_of(pod).values()]
-        if (leads := any(map(PRIMARY.search, values))) != any(map(REPLICA.search, values)):
-            roles[name_of(pod)] = leads
-    if (group := group_of(case)) and group.application.rules.has_leader:
-        roles |= {m.name: bool(m.state.leads) for m in group.members if m.state and m.state.holds_data}
-    return roles
+    return primaries_among(members_of(case), group_of(case))
 
 
 def is_refuted(problem: LoggedProblem) -> bool:
@@ -115,27 +103,3 @@ def is_refuted(problem: LoggedProblem) -> bool:
         return False
     well = {m.name for m in group.members if m.state and m.in_sync and not m.is_partly_known}
     return well.issuperset(pod.name for pod in problem.pods)
-
-
-def keepers_of(problem: LoggedProblem) -> list[str]:
-    """Return the members whose data is kept if that of the pods with the problem is discarded; none unless evidence shows it."""
-    case, failing = problem.case, {pod.name for pod in problem.pods}
-    if group := group_of(case):
-        is_split = any(p.id in ("split-brain", "cluster-ids-differ", "partitioned") for p in group.problems)
-        leaders = group.leaders or [m for m in group.members if m.writable and m.in_sync]
-        return (
-            [m.name for m in leaders]
-            if group.writable and not is_split and failing.isdisjoint(m.name for m in leaders)
-            else []
-        )
-    roles, application = roles_of(case), case.application
-    if application is None or application.software.leadership == "separate" or any(roles.get(name) for name in failing):
-        return []
-    serving = [
-        name_of(pod)
-        for pod in members_of(case)
-        if is_healthy(pod) and name_of(pod) not in failing
-        if all(m.kind != problem.kind or m.phrase.routine for m in messages_of(case.evidence, pod, problem.container))
-    ]
-    primaries = [name for name in serving if roles.get(name)]
-    return primaries or (serving if 2 * len(serving) >= len(application.members) and not roles else [])

@@ -225,7 +225,7 @@ def _shared(evidence: Evidence, objects: set[str], diagnoses: list[Diagnosis]) -
         missing=(),
         objects=tuple(sorted(objects)),
         since=earliest(f.since for f in findings),
-        advice=replace(findings[0].advice, steps=tuple(commands), remedies=()),
+        advice=safe(evidence, replace(findings[0].advice, steps=tuple(commands), remedies=())),
     )
     dependents = (_dependent(evidence, d) for d in sorted(diagnoses, key=urgency))
     return SharedCause(common.objects, common, tuple(dependents))

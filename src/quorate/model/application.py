@@ -45,10 +45,12 @@ class Decision:
     """Whether pods may be disrupted now. It is true if they may.
 
     reason    why not. With a yes: the outage that no order of restarts avoids, as a warning for the user; mostly ""
+    remediation   with a no: what to do instead, as a sentence; None if only the reason has to go away
     """
 
     allowed: bool
     reason: str = ""
+    remediation: str | None = None
 
     def __bool__(self) -> bool:
         return self.allowed

@@ -20,6 +20,7 @@ from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.patch.strategic import strategic_difference
 from quorate.model.command import Command, placeholder
 from quorate.model.manifests import ValuesPlace
+from quorate.software.operations import Operation
 
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
 ALL_CONTAINERS = placeholder("container")
@@ -91,6 +92,7 @@ class Patch:
     revision   the number of the revision whose pod template it restores
     old, new   the whole object before and after, if it was made by `between`
     place      where the object is written: "k8s/db.yaml:12"; "" in a cluster
+    guarded    a restart that is printed as `quorate rollout restart`, which asks the members before each pod
     """
 
     ref: ObjectRef
@@ -103,6 +105,7 @@ class Patch:
     old: Obj | None = field(default=None, compare=False, repr=False)
     new: Obj = field(default_factory=dict, compare=False, repr=False)
     place: str = ""
+    guarded: bool = field(default=False, compare=False)
 
     @classmethod
     def between(cls, old: Obj, new: Obj) -> "Patch":
@@ -183,11 +186,15 @@ class Manual:
     command    how to make it, if there is one; else the title of the fix says it
     ref        the object that it changes, if that is known
     restarts   it changes the pod template of `ref`
+    wipes      it discards the data of the pod `ref`
+    effects    the actions that it amounts to, by which the gate judges it
     """
 
     command: Command | None = None
     ref: ObjectRef | None = None
     restarts: bool = False
+    wipes: bool = False
+    effects: "tuple[Action, ...]" = ()
 
 
 Action = Patch | Create | Delete | Evict | Wait | Manual
@@ -204,6 +211,44 @@ class Chain:
 
 Step = Action | Chain | Command
 """A bare Command is read-only, or comes from a data file and affects objects that we cannot name."""
+
+
+@dataclass(frozen=True, slots=True)
+class ProposedStep:
+    """A disruptive step with the sentence that advises it. The sentence is printed only if the gate allows the step.
+
+    workload      None: the diagnosed one
+    pods          their names; none: those that the finding is about
+    has_command   False if the step would be in vain now
+    """
+
+    operation: Operation
+    text: str
+    workload: ObjectRef | None = None
+    pods: tuple[str, ...] = ()
+    has_command: bool = True
+
+
+def proposals_of(
+    steps: Mapping[Operation, str],
+    workload: ObjectRef | None = None,
+    pods: Iterable[str] = (),
+    *,
+    has_command: bool = True,
+) -> tuple[ProposedStep, ...]:
+    """Return the proposals for the `steps` of a data file."""
+    names = tuple(pods)
+    return tuple(ProposedStep(operation, text, workload, names, has_command) for operation, text in steps.items())
+
+
+def with_effects(actions: Iterable[Action]) -> list[Action]:
+    """Return the actions, each manual one followed by those that it amounts to."""
+    found: list[Action] = []
+    for action in actions:
+        found.append(action)
+        if isinstance(action, Manual):
+            found += action.effects
+    return found
 
 
 @dataclass(frozen=True, slots=True)
@@ -272,6 +317,7 @@ class Fix:
     withheld   its actions would cost quorum or data now, so no command is given for them; `risk` says why
     written    when `audit --fix` writes it into manifests. Applying some does what manifests do not show
     values     its edits as values of the chart that renders their objects; None if no chart does, or none were looked for
+    proposals  of a cause of `diagnose`, before the gate has decided on them
     """
 
     title: str
@@ -282,6 +328,7 @@ class Fix:
     withheld: bool = False
     written: Literal["always", "if named", "never"] = "always"
     values: ChartValues | None = None
+    proposals: tuple[ProposedStep, ...] = ()
 
     @property
     def actions(self) -> tuple[Action, ...]:

@@ -16,8 +16,9 @@ from quorate.model.application import Application, Decision
 from quorate.model.discovery import application_of
 from quorate.model.disruption import Disruption, disruptions_in, replicas_of, restarted_now
 from quorate.model.evidence import Evidence
-from quorate.model.fix import Action, Evict, ObjectRef, Patch, value_at
+from quorate.model.fix import Action, Evict, ObjectRef, Patch, value_at, with_effects
 from quorate.model.status.group import ELSEWHERE, GroupStatus, MemberStatus
+from quorate.model.storage import data_loss
 from quorate.model.wording import amount_text, join_words
 from quorate.model.workload import RESOURCES, namespace_of
 
@@ -219,7 +220,12 @@ def gate(evidence: Evidence, actions: Iterable[Action], ignored: Collection[str]
     outage that no order avoids, or what could not be checked. The default of `ignored` is for printed advice: nobody can
     ask the members of a dump.
     """
+    actions = with_effects(actions)
     notes: list[str] = []
+    for decision in data_loss.decisions(evidence, actions):
+        if not decision:
+            return decision
+        notes.append(decision.reason)
     down: list[Obj] = []
     for disruption in disruptions_in(evidence, actions):
         if disruption.after_wait:
@@ -248,6 +254,7 @@ def _decisions(
                 False,
                 f"{ref.argument} deletes the PVCs of pods removed by a scale-down "
                 "(persistentVolumeClaimRetentionPolicy.whenScaled is Delete): their data would be lost",
+                "Set whenScaled to Retain first",
             )
         if replicas_of(obj) > 1 and not evidence.was_read("pods", ref.namespace):
             # Under Parallel a rolling update does not wait for members that are down.

@@ -9,7 +9,7 @@ from typing import Any, assert_never
 
 from quorate.kube import Obj, go_yaml
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.model.command import NUMBER, Command, Document, Option, command, get, has_placeholder, kubectl
+from quorate.model.command import NUMBER, Command, Document, Option, command, get, has_placeholder, kubectl, quorate
 from quorate.model.fix import (
     ALL_CONTAINERS,
     Chain,
@@ -151,6 +151,8 @@ def _idiom(patch: Patch) -> Command | None:
         return kubectl("cordon" if unschedulable else "uncordon", ref.name)
     if ref.kind == "Deployment" and (paused := _only(body, "spec", "paused")) is not ...:
         return _on(ref, "rollout", "pause" if paused else "resume")
+    if is_restart(patch) and patch.guarded:
+        return quorate("rollout", "restart", ref.argument, n=ref.namespace)
     if is_restart(patch):
         return _on(ref, "rollout", "restart")
     for verb, field in (("label", "labels"), ("annotate", "annotations")):

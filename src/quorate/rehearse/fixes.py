@@ -18,9 +18,12 @@ from quorate.checks.probes import (
     add_readiness_probe,
     add_startup_probe,
     allows_less_than,
+    first_start_note,
     is_probe_tried,
     kills_recovery,
+    probe_hazard,
     probed_containers,
+    services_to_publish,
     with_warning,
 )
 from quorate.checks.restarts import Propose, add_guard, add_switchover, fix_host_name, use_present_images
@@ -352,9 +355,16 @@ def _readiness(target: Target) -> Finding | None:
     """Add a readiness probe: without one a rollout continues although updated members do not serve."""
     if probed_containers(target.obj) or not (change := add_readiness_probe(target.workload, target.application)):
         return None
+    if probe_hazard(target.workload, target.application):
+        return None
     why = "without one a pod is ready as soon as it runs, so an update stops the next member before this one serves"
     why = with_warning(why, "probe", is_probe_tried(target.workload, target.application))
-    return target.finding(f"Add a readiness probe to container {main_container(target.obj)['name']}", why, change)
+    if note := first_start_note(target.workload, target.application):
+        why += f". {note}"
+    title = f"Add a readiness probe to container {main_container(target.obj)['name']}"
+    if services := services_to_publish(target.workload, target.application):
+        title += f", and set publishNotReadyAddresses on Service {join_words(map(name_of, services))}"
+    return target.finding(title, why, change, *(edit(service, PUBLISH) for service in services))
 
 
 def _min_ready(target: Target) -> Finding | None:

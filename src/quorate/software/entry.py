@@ -514,6 +514,8 @@ class Readiness(Section):
     """It does not fit a container that declares only other ports."""
     needs_group: bool = False
     """It passes only in a group that accepts writes, so it does not fit OrderedReady, where the first pod starts alone."""
+    after_join: bool = False
+    """Its port may stay closed until a restarted member has found the others. Under OrderedReady it is shown, but not written."""
     unless: Pattern = ""
     """Settings with which it does not work, e.g. TLS."""
     tried: str = ""

@@ -2,36 +2,41 @@
 
 software   who says it, e.g. PostgreSQL; GENERAL for what many say, which counts only if no other phrase fits
 servers    names of the images of that software, if it is a server: in its own log some phrases are about its clients
-phrases    [{kind, pattern, examples: [...], routine: true, vague: true, over, meaning, advice, risk, command}]
+phrases    [{kind, pattern, examples: [...], routine: true, vague: true, over, meaning, advice, steps, ahead: true, risk, command}]
 
 `pattern` is a regular expression that is searched for in a line, whatever its case. {host}, {port} and the other NAMES stand
 for what the line names. `routine`: healthy software says it, too, so it counts only if a container ended with it, or a
 log that was sent alone. `vague`: it only says that something failed, so another phrase about the same line comes first. `over`: what a
 later line says when it no longer holds. `meaning`, `advice` and `risk` say more exactly than the kind what is wrong and what to do.
 `command` shows more where the log of a pod does not: {name} stands for what the line names, <name> for what only a person knows.
+`steps` has the sentences that restart, scale or delete something, each under its operation (operations.py): they follow the advice
+if the gate allows them. `ahead`: the member that logs it has writes that its group lacks.
 """
 
 import pickle
 import re
 import shlex
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property, lru_cache
 from itertools import count
 from pathlib import Path
 from typing import Any, NamedTuple
+
+import msgspec
 
 from quorate.errors import QuorateError
 from quorate.kube.compiled import CompiledFolder
 from quorate.kube.config import Field, Section, Text, Texts, document, listed, suggestion
 from quorate.kube.regexes import lazy_regex
 from quorate.software.literals import Alternatives, alternatives_of, literals_of, may_match
+from quorate.software.operations import Operation
 
 LOGS = Path(__file__).with_name("logs")
 GENERAL = "any program"
 
 
-def _kinds_in(name: str, text: bytes) -> dict[str, dict[str, str]]:
+def _kinds_in(name: str, text: bytes) -> dict[str, dict[str, Any]]:
     return dict(document(text, name).value)
 
 
@@ -54,6 +59,7 @@ class PhraseKind(NamedTuple):
     settings: str = ""
     changes: str = ""
     fix: str = ""
+    steps: Mapping[Operation, str] = {}
     risk: str = ""
 
 
@@ -107,6 +113,13 @@ class Phrase:
     advice: str = ""
     risk: str = ""
     command: str = ""
+    steps: Mapping[Operation, str] = field(default_factory=dict, hash=False)
+    ahead: bool = False
+
+    @property
+    def advised_steps(self) -> Mapping[Operation, str]:
+        """The steps that go with its own advice, or else with that of its kind."""
+        return self.steps if self.advice or self.steps else KIND_ENTRIES[self.kind].steps
 
     @cached_property
     def regex(self) -> re.Pattern[str]:
@@ -258,6 +271,8 @@ class _PhraseEntry(Section):
     advice: str = ""
     risk: str = ""
     command: str = ""
+    steps: dict[Operation, str] = msgspec.field(default_factory=dict)
+    ahead: bool = False
 
 
 class _PhraseFile(Section):

@@ -1,17 +1,15 @@
 """Advice that discards the data of a member names the members whose data is kept, or is not given."""
 
-import re
 from pathlib import Path
 
 import pytest
 from tests.diagnose.small_cluster import Cluster, runs
 
-from quorate.diagnose.causes.data import DISCARDS
 from quorate.diagnose.diagnosing import diagnose_dump
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.request import DiagnosisRequest
+from quorate.model.fix import Manual
 from quorate.model.kubectl import shell_lines
-from quorate.software.log_phrases import built_in
 
 DAMAGED = "panic: cannot open database at /var/lib/etcd/member/snap/db (invalid database)"
 EMPTY = "discovery failed: member 8e9e05c52164694d has already been bootstrapped"
@@ -34,7 +32,8 @@ def test_a_member_is_only_replaced_while_a_majority_serves(line: str, failing: i
         cluster.crash(pod, line)
     advice = first(cluster, tmp_path).advice
     assert advice.title.startswith(kept or "Discard no data yet")
-    assert bool(DISCARDS.search(advice.title)) == bool(kept)
+    assert ("member remove" in advice.title) == bool(kept)
+    assert any(isinstance(action, Manual) and action.wipes for action in advice.actions) == bool(kept)
     assert not any("delete" in command for command in shell_lines(advice.steps))
 
 
@@ -54,12 +53,6 @@ def test_a_primary_is_not_blamed_for_the_words_of_its_standby(tmp_path: Path) ->
     cluster.logs["db-0", "main"] = f"{BEHIND[BEHIND.index('ERROR') :]}\n" * 3
     found = cluster.first(tmp_path, "sts/db")
     assert found is None or found.cause != "replication-stopped"
-
-
-def test_advice_of_the_catalogue_that_clones_a_member_is_recognised() -> None:
-    clones = re.compile("pg_basebackup|reinit|empty data directory|delete only its own|from a backup or a clone")
-    advice = [p.advice for p in built_in() if p.kind in ("corrupt", "left-behind", "not-a-member", "other-cluster")]
-    assert [text for text in advice if clones.search(text) and not DISCARDS.search(text)] == []
 
 
 def test_a_range_in_a_log_does_not_say_which_member_has_the_newest_data() -> None:

@@ -14,6 +14,7 @@ from quorate.inputs.apply import apply
 from quorate.inputs.simulation import simulated_members
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.discovery import namespace_in
+from quorate.model.fix import Delete, Manual, ObjectRef
 from quorate.model.status.answers import Answer
 from quorate.model.status.group import TITLES, GroupStatus
 from quorate.simulator.world import WorldConfig, create_world
@@ -44,7 +45,10 @@ def test_a_recorded_problem_is_found_although_all_pods_are_ready(name):
     given = {item.message for finding in found.findings for item in finding.evidence_for}
     has_all_pods = len(application.pods) == len(application.members)
     assert {p.text for p in problems if has_all_pods or p.id != "member-down"} <= given
-    assert not any(f.advice.actions for f in found.findings if f.cause in ENTRIES)
+    actions = [action for f in found.findings if f.cause in ENTRIES for action in f.advice.actions]
+    hung = [pod for problem in problems if problem.id == "member-unresponsive" for pod in problem.pods]
+    restarts = [Manual(effects=(Delete(ObjectRef("Pod", application.namespace, pod)),)) for pod in hung]
+    assert set(actions) <= set(restarts), "only the restart of a hung member is advised, and without a command"
     if has_all_pods and any(p.id != "syncing" for p in problems):
         assert found.verdict == "problem"
         first = next(f for f in found.findings if f.evidence_for[0].message in {p.text for p in problems})

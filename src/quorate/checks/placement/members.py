@@ -536,10 +536,12 @@ def _move_fix(
         if names is None or not names <= excluded:
             return Fix(
                 f"provide capacity for {member} {elsewhere(key)}, then evict it",
+                (Manual(effects=(Evict(ObjectRef.of(pod)),)),),
                 risk="now it would stay Pending or return to the same place",
             )
         return Fix(
             f"rebuild {member} {elsewhere(key)}, on a new volume",
+            (Manual(ref=ObjectRef.of(pod), wipes=True, effects=(Evict(ObjectRef.of(pod)),)),),
             risk=f"an eviction does not help: its volume is bound to this {word}. Take a backup, then replace one member at a time as the software's documentation describes, while all others are healthy",
         )
     title = f"evict {member} to another {word}"

@@ -314,7 +314,7 @@ def _tied(group: MemberGroup, zone: str) -> Finding | None:
         field, cause = "spec.volumeClaimTemplates", f"StorageClass {name}"
         fix = Fix(
             "use a StorageClass for all zones, and spread the pods across them",
-            risk=f"existing volumes stay in {zone}: rebuild one member at a time from its peers",
+            risk=f"existing volumes stay in {zone}: quorate resize --zone moves them, one member at a time",
             immutable=field,
         )
     else:

@@ -27,7 +27,7 @@ def with_checked_fixes(result: DiagnosisResult, cluster: "ClusterClient | None")
 
     def checked(diagnosis: Diagnosis) -> Diagnosis:
         first = diagnosis.first
-        if first is None or not first.advice.actions:
+        if first is None or not _own_actions(first.advice):
             return diagnosis
         if first.advice not in checks and len(checks) < MAX_CHECKED:
             checks[first.advice] = _check(result.evidence, diagnosis, first, cluster)
@@ -39,8 +39,14 @@ def with_checked_fixes(result: DiagnosisResult, cluster: "ClusterClient | None")
     return replace(result, diagnoses=tuple(map(checked, result.diagnoses)))
 
 
+def _own_actions(advice: Fix) -> tuple[Action, ...]:
+    """Return its actions without those of proposals, which follow a repair that no copy can make."""
+    return tuple(a for a in advice.actions if not (isinstance(a, Manual) and (a.effects or a.wipes)))
+
+
 def _check(evidence: Evidence, diagnosis: Diagnosis, finding: Hypothesis, cluster: "ClusterClient | None") -> FixCheck:
-    actions, ref = finding.advice.actions, finding.caused_by or diagnosis.ref
+    actions = _own_actions(finding.advice)
+    ref = finding.caused_by or diagnosis.ref
     if any(isinstance(action, Patch) and action.revision for action in actions):
         actions = tuple(filter(is_complete, actions))  # The rollback stands in for a value that only a person knows.
     if reason := next(filter(None, (_why_not(evidence, action) for action in actions)), ""):
@@ -55,7 +61,7 @@ def _check(evidence: Evidence, diagnosis: Diagnosis, finding: Hypothesis, cluste
     if live.passed and copy.is_refused:  # The cluster knows better than its copy.
         return live
     passed = live.passed if live.passed and copy.passed == (FixCheck.ACCEPTED,) else (*live.passed, *copy.passed)
-    untried = "only the rollback was tried" * (len(actions) < len(finding.advice.actions))
+    untried = "only the rollback was tried" * (len(actions) < len(_own_actions(finding.advice)))
     return replace(copy, passed=passed, skipped="; ".join(filter(None, (untried, live.skipped, copy.skipped))))
 
 

@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 from functools import lru_cache
 
+from quorate.diagnose.advice.proposals import refusal_text, with_proposals
 from quorate.diagnose.advice.source import advise_at_source
 from quorate.diagnose.advice.steps import changed_container, corrects_template, is_complete, logs_first, withheld
 from quorate.diagnose.case import Case, names
@@ -27,6 +28,7 @@ from quorate.model.fix import (
     Manual,
     ObjectRef,
     Patch,
+    ProposedStep,
     Step,
     Wait,
     changes_template,
@@ -63,7 +65,7 @@ def advised(case: Case, finding: Hypothesis) -> Hypothesis:
         advice = _with_broken_first(case, advice, changes)
     elif is_problem and advice.title:
         advice = _with_warning(case, advice)
-    return replace(finding, advice=safe(case.evidence, advice))
+    return replace(finding, advice=with_proposals(case, finding, safe(case.evidence, advice)))
 
 
 # Names for the placeholders of commands, from the commands and messages in pasted text.
@@ -140,12 +142,22 @@ def _with_deletion(case: Case, advice: Fix) -> Fix:
         if restart(case.ref) not in advice.steps:
             stuck = [pod for pod in blocking if not pod.was_ready]
             if stuck and _OF_TEMPLATE.match(title) and "delete" not in title.lower() and not advice.actions:
-                title += f". After a change of the template, delete {names(stuck)}: {case.label} does not replace a pod that is not ready"
-            return replace(advice, title=title)
+                return _with_later_deletion(
+                    advice,
+                    stuck,
+                    f"After a change of the template, delete {names(stuck)}: {case.label} does not replace a pod that is not ready",
+                )
+            return advice
         blocking = [pod for pod in blocking if pod.stage == "unready"]
     if blocking:
         title += f". Then delete the blocking pod: {case.label} does not replace one that is not ready"
     return replace(advice, title=title, steps=logs_first((*advice.steps, *(case.delete_pod(p.name) for p in blocking))))
+
+
+def _with_later_deletion(advice: Fix, pods: Iterable[PodState], text: str) -> Fix:
+    """Propose to delete pods after a change that a person makes."""
+    proposal = ProposedStep("restart-pod", text, pods=tuple(pod.name for pod in pods), has_command=False)
+    return replace(advice, proposals=(*advice.proposals, proposal))
 
 
 _NODE = lazy_regex(r"(?:^node/|spec\.nodeName=|/nodes/)([\w.-]+)")
@@ -275,7 +287,7 @@ def safe(evidence: Evidence, advice: Fix) -> Fix:
     if decision:
         is_mentioned = decision.reason in advice.risk
         return advice if is_mentioned else replace(advice, risk="; ".join(filter(None, (advice.risk, decision.reason))))
-    return withheld(advice, f"Not now, so no command is given: {decision.reason}")
+    return withheld(advice, f"Not now, so no command is given: {refusal_text(decision)}")
 
 
 def _with_warning(case: Case, advice: Fix) -> Fix:
@@ -286,13 +298,14 @@ def _with_warning(case: Case, advice: Fix) -> Fix:
         or (decision := gate(case.evidence, [restart(case.ref)]))
     ):
         return advice
+    why = f"a rolling update would not wait, and {decision.reason}"
     broken = broken_members(case)
-    how = (
-        f"Set updateStrategy OnDelete before any change of the pod template, then delete {names(broken)}, and set it back when all are ready"
-        if broken
-        else "Do not change the pod template until all members are ready"
-    )
-    return replace(advice, title=f"{advice.title}. {how}: a rolling update would not wait, and {decision.reason}")
+    if not broken or not gate(case.evidence, [case.delete_pod(pod.name) for pod in broken]):
+        return replace(
+            advice, title=f"{advice.title}. Do not change the pod template until all members are ready: {why}"
+        )
+    how = f"Set updateStrategy OnDelete before any change of the pod template, then delete {names(broken)}, and set it back when all are ready"
+    return _with_later_deletion(advice, broken, f"{how}: {why}")
 
 
 def _with_broken_first(case: Case, advice: Fix, changes: list[Patch]) -> Fix:
@@ -312,7 +325,7 @@ def _with_broken_first(case: Case, advice: Fix, changes: list[Patch]) -> Fix:
     )
     if not changes:
         how = f"Set updateStrategy OnDelete with the change, delete {names(broken)}, and set it back when all are ready"
-        return replace(advice, title=f"{advice.title}. {how}", risk=why, remedies=remedies)
+        return _with_later_deletion(replace(advice, risk=why, remedies=remedies), broken, how)
     # One line, as a diagnosis in between would no longer know the strategy to go back to.
     before = _strategy(case, {"type": "OnDelete", "rollingUpdate": None})
     after: tuple[Action, ...] = (

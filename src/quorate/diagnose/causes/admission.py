@@ -17,6 +17,7 @@ from quorate.diagnose.cluster.admission import (
     webhooks_named,
 )
 from quorate.diagnose.hypothesis import Assessment, Depth, Hypothesis
+from quorate.diagnose.logs.messages import advice_of
 from quorate.diagnose.network.calls import calls_of
 from quorate.diagnose.network.names import unserved_workload
 from quorate.diagnose.nodes.scheduling import Explanation
@@ -295,8 +296,8 @@ def change_refused(case: Case) -> Hypothesis | None:
         return None
     meaning, change = case.meaning_of(event.message), case.last_event(CHANGED)
     is_immutable = "updates to statefulset spec for fields other than" in event.message
-    summary = (meaning and meaning.advice) or "Meet the condition that the message names"
-    fix = Fix(summary, (Delete(case.ref, orphan=True) if is_immutable else case.show_yaml(),))
+    step = Delete(case.ref, orphan=True) if is_immutable else case.show_yaml()
+    fix = advice_of(meaning, "Meet the condition that the message names", step)
     what, why = f" ({change.message})" if change else "", f"{meaning.text}: " if meaning else ""
     sentence = f"a change of {case.label}{what} is refused, so it stays as it was: {why}{event.message}"
     return Assessment().proves(event).finding(sentence, fix)

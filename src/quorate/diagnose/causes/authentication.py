@@ -18,7 +18,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import Command, kubectl, placeholder
 from quorate.model.events import created_at, instant
-from quorate.model.fix import Fix, ObjectRef
+from quorate.model.fix import Fix, ObjectRef, ProposedStep
 from quorate.model.operator_status import complaints
 from quorate.model.unknown_fields import LINE_BREAK
 from quorate.software.servers import by_name
@@ -199,7 +199,8 @@ def _unlike_its_server(fault: Fault, server: Case, secret: ConfigReference | Non
     if secret or not ours or not theirs or ours.keys() & theirs.keys():
         return None
     wrong, right = next(iter(ours.values())), next(iter(theirs.values()))
-    fix = Fix(f"Write the password in {right.where} into {wrong.where}, too, then restart {client.label}")
+    then = ProposedStep("restart", f"Then restart {client.label}", client.ref)
+    fix = Fix(f"Write the password in {right.where} into {wrong.where}, too", proposals=(then,))
     return fault.finding("", fix, [wrong.holder], because=f"{wrong.where} has another password than {right.where}")
 
 

@@ -35,7 +35,7 @@ from quorate.model.command import get, kubectl, without_placeholders
 from quorate.model.components import component_down
 from quorate.model.events import transition_at
 from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Remedy, scale, set_resources
+from quorate.model.fix import Delete, Fix, Manual, ObjectRef, Patch, ProposedStep, Remedy, scale, set_resources
 from quorate.model.logs.messages import ASIDE, messages_of
 from quorate.model.replication import members_needed, quorum_word
 from quorate.model.unknown_fields import AT_LEAST
@@ -260,7 +260,9 @@ def _scale_back(case: Case, missing: range) -> Fix:
             f"Scale it back to {members} only if {some(gone, 3)} still exist: empty members could found a group without the "
             "data. Else save the data of the members that are left, and restore the group from it as its software describes"
         )
-    return Fix(do, (case.show("pvc") if gone else scale(case.ref, members),), "delete no claim of a member")
+    back = scale(case.ref, members)
+    steps = (case.show("pvc"), Manual(effects=(back,))) if gone else (back,)
+    return Fix(do, steps, "delete no claim of a member")
 
 
 _OFF = lazy_regex(r"(?i)(\w{5})\w* (?:is|are) (?:currently )?(?:disabled|switched off|turned off|not enabled)")
@@ -283,7 +285,11 @@ def switched_off(case: Case) -> Hypothesis | None:
                 f"{pod.name} refuses what {setting.key} switches off ({setting.where} is {setting.value}): {line}"
             )
             return assessment.finding(
-                sentence, Fix(f"If that is wanted, switch {setting.key} on, and restart its pods")
+                sentence,
+                Fix(
+                    f"If that is wanted, switch {setting.key} on",
+                    proposals=(ProposedStep("restart", "Then restart its pods"),),
+                ),
             )
     return None
 

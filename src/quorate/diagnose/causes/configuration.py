@@ -11,6 +11,7 @@ from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.admission import full_count
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Strength
 from quorate.diagnose.logs.faults import Fault, fault_of, named_setting, shown
+from quorate.diagnose.logs.messages import advice_of
 from quorate.diagnose.logs.problems import SOURCE_LINE, LoggedProblem, failing_without_reason, read_without_value
 from quorate.diagnose.network.settings import Setting
 from quorate.diagnose.pods.configuration import (
@@ -22,7 +23,14 @@ from quorate.diagnose.pods.configuration import (
     maker_of,
 )
 from quorate.diagnose.pods.files import given_file, is_hidden, mounted_files, source_of
-from quorate.diagnose.rollouts import TemplateChange, advice_with_rollback, downgrade_of, latest_changes, undo_patch
+from quorate.diagnose.rollouts import (
+    TemplateChange,
+    advice_with_rollback,
+    downgrade_of,
+    latest_changes,
+    undo_patch,
+    with_rollback,
+)
 from quorate.kube.clock import SECOND
 from quorate.kube.objects import WORKLOADS, label_of, name_of
 from quorate.kube.regexes import lazy_regex
@@ -49,10 +57,12 @@ def config_error(case: Case) -> Hypothesis | None:
     if not pod.message:
         assessment.missing("the kubelet does not say what is wrong; usually a ConfigMap, Secret or key is missing")
     meaning = case.meaning_of(pod.message)
-    summary = (meaning and meaning.advice) or f"Correct the configuration of container {pod.container}"
+    advice = advice_of(
+        meaning, f"Correct the configuration of container {pod.container}", case.describe("pod", pod.name)
+    )
     return assessment.finding(
         f"{names(pods)} cannot start: container {pod.container} cannot be created ({pod.message or pod.reason})",
-        advice_with_rollback(case, summary, case.describe("pod", pod.name)),
+        with_rollback(case, advice),
         title=meaning.title() if meaning else "",
     )
 
@@ -301,7 +311,7 @@ def _misspelt(fault: Fault) -> Hypothesis | None:
 
 
 def _or_roll_back(fault: Fault, fix: Fix) -> Fix:
-    return advice_with_rollback(fault.client, fix.title, *fix.steps, risk=fix.risk)
+    return with_rollback(fault.client, fix)
 
 
 @cause("A required file is not found", "run", needs=("pods", "configmaps"))

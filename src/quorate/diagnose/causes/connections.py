@@ -27,7 +27,7 @@ from quorate.kube.clock import SECOND
 from quorate.kube.objects import containers_in, name_of, status_of, uid_of
 from quorate.kube.pod import claim_names
 from quorate.kube.regexes import lazy_regex
-from quorate.model.fix import Fix, Step, Wait, scale, set_env
+from quorate.model.fix import Fix, Step, Wait, proposals_of, scale, set_env
 from quorate.model.logs.lines import lasting_lines
 from quorate.model.logs.messages import messages_of
 from quorate.model.wording import plural
@@ -49,7 +49,11 @@ def connection_stale(case: Case) -> Hypothesis | None:
         was_away = problem.kind == "connection-gone" and (problem.message.at or case.now) < back + 30 * SECOND
         if server.unhealthy_pods or not server.ready or was_away:
             return None
-    fix = Fix(fault.fill(fault.kind.fix), fault.restart or (problem.log_command,))
+    fix = Fix(
+        fault.fill(fault.kind.fix),
+        fault.restart or (problem.log_command,),
+        proposals=proposals_of(fault.kind.steps, fault.client.ref),
+    )
     because = f"{server.label} is ready" if server is not None else ""
     return fault.finding(fault.fill(fault.kind.summary), fix, because=because, suspect=server.ref if server else None)
 

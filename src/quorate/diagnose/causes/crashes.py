@@ -9,7 +9,7 @@ from quorate.diagnose.logs.problems import logged, logged_problems
 from quorate.diagnose.pods.containers import words
 from quorate.diagnose.pods.crashes import Crash, describe_exit, failed_hook, largest_crash, log_command, signal_of
 from quorate.diagnose.pods.images import architecture_advice, architecture_of
-from quorate.diagnose.rollouts import advice_with_rollback
+from quorate.diagnose.rollouts import advice_with_rollback, with_rollback
 from quorate.kube.regexes import lazy_regex
 from quorate.model.fix import Fix
 from quorate.model.redaction import redact
@@ -40,7 +40,10 @@ def crash_command(case: Case) -> Hypothesis | None:
         assessment.proves(stated, pod.status_path)
     title, reason, summary = _why_not_run(case, crash, stated)
     sentence = f"{names(crash.pods)} cannot run{f' init container {pod.container}' if pod.init else ''}: {reason}"
-    return assessment.finding(sentence, advice_with_rollback(case, summary, log_command(case, pod)), title=title)
+    meaning = case.meaning_of(stated)
+    proposals = meaning.proposals if meaning and summary == meaning.advice else ()
+    advice = Fix(summary, (log_command(case, pod),), proposals=proposals)
+    return assessment.finding(sentence, with_rollback(case, advice), title=title)
 
 
 def _why_not_run(case: Case, crash: Crash, stated: str) -> tuple[str, str, str]:

@@ -10,10 +10,10 @@ from quorate.diagnose.causes import CALLERS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import deciding_line
 from quorate.diagnose.logs.problems import LoggedProblem, logged
-from quorate.diagnose.members import keepers_of
 from quorate.diagnose.network.servers import server_of, troubled_clients
 from quorate.diagnose.network.settings import settings_of
 from quorate.diagnose.pods.containers import volatile_place
+from quorate.diagnose.pods.full_volume import full_volume
 from quorate.diagnose.rollouts import advice_with_rollback, latest_changes
 from quorate.diagnose.storage import VolumePath
 from quorate.diagnose.telemetry import alert_about
@@ -22,25 +22,19 @@ from quorate.kube.claims import is_growing, requested_storage
 from quorate.kube.clock import DAY, SECOND
 from quorate.kube.objects import WORKLOADS, label_of, name_of, status_of
 from quorate.kube.pod import claim_names
-from quorate.kube.regexes import lazy_regex
 from quorate.model.claim_usage import claims_of
-from quorate.model.command import placeholder
+from quorate.model.command import kubectl, placeholder
 from quorate.model.events import created_at
 from quorate.model.evidence import Evidence, remembered
 from quorate.model.fix import Fix, ObjectRef, Remedy, patch_container, set_env
+from quorate.model.logs.messages import messages_of
 from quorate.model.upgrades.renames import Rename, renames_among
-from quorate.model.wording import join_words
 from quorate.software.configuration import has_pattern
 from quorate.software.entry import catalogue
 from quorate.software.log_phrases import ADVICE, GENERAL, RISKS
 from quorate.software.servers import runs_one_of
 
 CLAIMS = ("pods", "persistentvolumeclaims")
-DISCARDS = lazy_regex(
-    r"(?i)empty (?:the data|data directory|volume)|delete (?:only )?its (?:own )?(?:claim|data)|new claim|reinit|rewind|force_re|re-?clone"
-    r"|\b(?:buil[dt]|provision|copy)\b[^.]{0,40}\ba(?:gain|new)\b|copy that instead|member remove|remove (?:this member|it\b)|formatted"
-)
-"""Words with which advice lets a member give up its data, or its place in the group."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,27 +71,19 @@ def from_log(
     """
     if problem is None:
         return None
-    claim = place_of(problem).claim
+    claim: str | None = place_of(problem).claim
+    if problem.kind == "disk-full":  # The remedy `expand` takes the PVC of the finding.
+        full = full_volume(problem.case.evidence, problem.first.pod, problem.spec, problem.message)
+        claim = full.claim if full else None
     objects = [*blamed, *problem.labels, problem.case.label, *([f"PersistentVolumeClaim/{claim}"] if claim else [])]
     sentence = f"{problem.state}: {summary or problem.message.meaning}: {problem.text}"
     return problem.assess().finding(sentence, advice or advice_for(problem), objects, title=problem.title())
 
 
 def advice_for(problem: LoggedProblem) -> Fix:
-    """Return the advice of the catalogue. Where it discards data, name the members whose data is kept, or leave that part out."""
+    """Return the advice of the phrase or of its kind, with the risks of both."""
     advice = problem.advice(ADVICE[problem.kind], problem.log_command)
-    advice = replace(advice, risk="; ".join(filter(None, (advice.risk, RISKS[problem.kind]))))
-    if not DISCARDS.search(advice.title):
-        return advice
-    if keepers := keepers_of(problem):
-        return replace(
-            advice,
-            title=f"Keep the data of {join_words(keepers)}, and change only {names(problem.pods)}. {advice.title}",
-        )
-    # A sentence that begins with "Then" stays or goes with the one before it.
-    rest = [s for s in re.split(r"(?<=\.) (?=[A-Z])(?!Then)", advice.title) if not DISCARDS.search(s)]
-    first = "Discard no data yet: no other member is known to have all of it. Copy the volume, and find such a member, or a backup."
-    return Fix(" ".join((first, *rest)).rstrip("."), advice.steps, advice.risk)
+    return replace(advice, risk="; ".join(filter(None, (advice.risk, RISKS[problem.kind]))))
 
 
 @cause("WAL archiving is failing", "run", "mechanism")
@@ -215,23 +201,40 @@ def volume_full(case: Case) -> Hypothesis | None:
         return found and replace(
             found, title="The disk of an upstream server is full", suspect=ObjectRef.of(server) if server else None
         )
-    place = place_of(problem)
-    path = VolumePath(case, place.claim, problem.pods)
-    if path.claim:
-        return from_log(
-            problem, f"its volume ({path.name}, {requested_storage(path.claim)}) is full", _expand(problem, path)
-        )
-    unmounted = f"the disk of {problem.first.node}" if problem.first.node and problem.spec.get("image") else "its disk"
-    where = f"its volume {place.claim}" if place.claim else f"the volume at {place.mount}" if place.mount else unmounted
-    return from_log(problem, "" if problem.phrase.meaning else f"{where} is full")
+    full = full_volume(case.evidence, problem.first.pod, problem.spec, problem.message)
+    if full is None:
+        where = f"the disk of {problem.first.node}" if problem.first.node and problem.spec.get("image") else "its disk"
+        return from_log(problem, "" if problem.phrase.meaning else f"{where} is full")
+    if full.claim is None:
+        df = kubectl("exec", problem.first.name, n=case.namespace, c=problem.container).running("df")
+        looks = (df.followed_by("-h"), df.followed_by("-i")) if problem.is_running else ()
+        advice = problem.advice(full.remediation or "", *looks, problem.log_command, risk=RISKS[problem.kind])
+        return from_log(problem, "" if problem.phrase.meaning else full.summary or "", advice)
+    path = VolumePath(case, full.claim, problem.pods)
+    if not path.claim:
+        return from_log(problem, "" if problem.phrase.meaning else f"its volume {full.claim} is full")
+    return from_log(
+        problem, f"its volume ({path.name}, {requested_storage(path.claim)}) is full", _expand(problem, path)
+    )
+
+
+def _full_claims(problem: LoggedProblem) -> list[Obj]:
+    """Return the PVC that is full in each pod, by the pod's own message."""
+    case = problem.case
+    claims = []
+    for pod in problem.pods:
+        messages = messages_of(case.evidence, pod.pod, problem.container)
+        message = next((m for m in messages if m.kind == problem.kind), problem.message)
+        full = full_volume(case.evidence, pod.pod, problem.spec, message)
+        if full and full.claim and (claim := case.claim_named(full.claim)):
+            claims.append(claim)
+    return claims
 
 
 def _expand(problem: LoggedProblem, path: VolumePath) -> Fix:
-    """Advise to double the PVC, and those in its place in the other pods that say the same."""
-    case, place = path.case, claim_names(problem.first.pod).index(path.name)
-    full = [
-        c for pod in problem.pods for name in claim_names(pod.pod)[place : place + 1] if (c := case.claim_named(name))
-    ]
+    """Advise to double the PVC, and those that are full in the other pods that say the same."""
+    case = path.case
+    full = _full_claims(problem)
     grown = path.event("FileSystemResizeSuccessful", "VolumeResizeSuccessful")
     is_enlarged = is_growing(path.claim) or (
         grown and problem.message.at is not None and grown.last > problem.message.at

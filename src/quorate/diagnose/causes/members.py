@@ -15,14 +15,16 @@ from quorate.diagnose.members import group_of, may_be_only_late, members_away, p
 from quorate.kube import go_yaml
 from quorate.kube.objects import name_of
 from quorate.model.command import quorate
-from quorate.model.fix import Fix, ObjectRef, scale
+from quorate.model.fix import Fix, ObjectRef, proposals_of, scale
 from quorate.model.status.group import TITLES, GroupStatus, ProblemId
+from quorate.software.operations import Operation
 
 
 class Entry(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """How a problem is diagnosed.
 
     cause      its id, if not that of the problem. A cause that is also found in logs has its description there
+    steps      the sentences that follow `do` if the gate allows their operation
     follows    when it is only a consequence of what Kubernetes shows: `group` if any member is away, `member` if its own pods
                are or the leader is. `pod` is like `member`, but says nothing new then
     depth      `origin` puts it before all other causes: following their advice first could lose data
@@ -32,6 +34,7 @@ class Entry(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
     title: str
     do: str
+    steps: dict[Operation, str] = {}
     risk: str = ""
     cause: str = ""
     description: str = ""
@@ -76,7 +79,7 @@ def _detect(id: ProblemId, entry: Entry, case: Case) -> Hypothesis | None:
     elsewhere = (ObjectRef.of(workload.obj) for name, workload in away.items() if name not in own)
     sentence, advice = (
         f"{case.label}: {TITLES[id]}{about}{detail and ': '}{detail}{writes}",
-        Fix(entry.do, steps, entry.risk),
+        Fix(entry.do, steps, entry.risk, proposals=proposals_of(entry.steps, pods=pods, has_command=entry.proves)),
     )
     if entry.follows == "group" and not follows and (stopped := _scaled_to_zero(case)):
         sentence += f". {stopped.label}, which runs the same server, is scaled to 0"

@@ -105,8 +105,9 @@ member-unresponsive:
   title: A member does not respond
   description: The server of a member runs, but does not answer a query in time.
   do: >-
-    Check its log, its CPU throttling, and the latency of its volume. If it hangs, restart it, but only if it is the only member or
-    quorate status shows that the others accept writes
+    Check its log, its CPU throttling, and the latency of its volume.
+  steps:
+    restart-pod: If it hangs, restart it
   risk: it may be busy with a recovery, which a restart begins again; what is only in its memory is lost
   follows: member
   proves: false # a busy node can also make two queries late

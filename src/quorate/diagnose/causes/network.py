@@ -38,7 +38,8 @@ def sandbox_failed(case: Case) -> Hypothesis | None:
         f"Check the network plugin of {pod.node or 'the node'}: its pods in kube-system, and free addresses", steps
     )
     if meaning is not None and meaning.advice:
-        problem, advice = f"{meaning.text}: {problem}", Fix(meaning.advice, meaning.commands or steps, meaning.risk)
+        problem = f"{meaning.text}: {problem}"
+        advice = Fix(meaning.advice, meaning.commands or steps, meaning.risk, proposals=meaning.proposals)
     has_plugin = pod_on(evidence, pod.node, NETWORK_PLUGINS) is not None
     if not has_plugin and (missing := missing_plugin(evidence, pod.node, NETWORK_PLUGINS)) is not None:
         problem, advice = f"its network plugin does not run there: {missing.text}", missing.advice
@@ -70,7 +71,7 @@ def sandbox_recreated(case: Case) -> Hypothesis | None:
             node = pods[0].node
             seen = Assessment(f"Node/{node}" if node else None, *pods)
             seen.suggests(f"its sandbox changed {changed} times, and no probe has failed", f"events on {label_of(pod)}")
-            summary = "Let both use the same one: with cgroupDriver: systemd, SystemdCgroup = true for containerd. Then restart both"
+            summary = "Let both use the same one: with cgroupDriver: systemd, SystemdCgroup = true for containerd. Then restart the runtime and the kubelet"
             sentence = f"{node or 'the node'} stops and re-creates {names(pods)}, as when the kubelet and the container runtime use different cgroup drivers"
             return seen.finding(sentence, Fix(summary, (), "all pods of the node restart once; delete no data of etcd"))
     return None

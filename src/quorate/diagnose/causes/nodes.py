@@ -6,6 +6,7 @@ from quorate.diagnose.advice.steps import show_pods_on
 from quorate.diagnose.case import Case, clause, names, per_case
 from quorate.diagnose.causes import SCHEDULING, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity, Strength
+from quorate.diagnose.logs.messages import advice_of
 from quorate.diagnose.logs.problems import logged
 from quorate.diagnose.nodes.scheduling import events_of_its_pods, find_unschedulable
 from quorate.diagnose.nodes.states import PRESSURES, UNWELL
@@ -88,7 +89,7 @@ def _not_ready(case: Case, assessment: Assessment, lost: list[str], message: str
     summary = (
         f"Bring back on {name} what its kubelet names (journalctl -u kubelet): the node then becomes ready by itself"
     )
-    fix = Fix((meaning and meaning.advice) or summary, (describe("node", name), show_pods_on(name)))
+    fix = advice_of(meaning, summary, describe("node", name), show_pods_on(name))
     plugin = pod_down_on(case.evidence, name, NETWORK_PLUGINS) if "network" in message.lower() else None
     return assessment.finding(sentence, fix, title="A node is not ready", suspect=plugin)
 

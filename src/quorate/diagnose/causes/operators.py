@@ -93,6 +93,7 @@ def _reported(case: Case) -> Hypothesis | None:
             meaning.advice,
             tuple(c.filled({"namespace": case.namespace}) for c in meaning.commands) or steps,
             meaning.risk,
+            proposals=meaning.proposals,
         )
     elif troubled is None and (error := operator_error(case.evidence, case.obj)):
         assessment.notes(error.text, error.where)

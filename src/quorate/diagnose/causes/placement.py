@@ -348,7 +348,7 @@ def _shortage(case: Case, blocked: UnschedulablePods, resource: str) -> Explanat
         left = format_quantity(resource, room.free or Fraction(0)) if is_known else "too little"
         which = "where its volume is" if is_tied else "the node with the most free capacity"
         why += f", and {room.node}, {which}, has {left} of {format_quantity(resource, room.allocatable)} left"
-    summary = f"Add nodes with more {resource}, request less, or scale down something else"
+    summary = f"Add nodes with more {resource}, or request less, here or in another workload"
     if blocked.nodes and all(offers(n, resource) < request for n in blocked.nodes):
         summary = f"Request less {resource}: even an empty node is too small. Or add larger nodes"
     elif is_tied:

@@ -11,7 +11,7 @@ from quorate.diagnose.causes import CALLERS, cause
 from quorate.diagnose.causes.data import from_log
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.problems import LoggedProblem, logged, logged_problems
-from quorate.diagnose.members import PRIMARY, REPLICA, group_of, is_refuted, members_of, roles_of
+from quorate.diagnose.members import group_of, is_refuted, members_of, roles_of
 from quorate.diagnose.network.calls import Call
 from quorate.diagnose.network.servers import server_of
 from quorate.diagnose.telemetry import alert_about
@@ -19,6 +19,7 @@ from quorate.kube.objects import labels_of, name_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.fix import Fix, ObjectRef, Patch
 from quorate.model.logs.messages import messages_of
+from quorate.model.storage.copies import PRIMARY, REPLICA
 from quorate.software.entry import catalogue
 from quorate.software.servers import runs_one_of
 
@@ -132,8 +133,10 @@ def replication_stopped(case: Case) -> Hypothesis | None:
         return None
     # A primary logs the words of its replicas, and what it said before it was promoted.
     roles = roles_of(case)
-    problem = replace(problem, pods=[pod for pod in problem.pods if not roles.get(pod.name)])
+    problem = replace(problem, pods=[pod for pod in problem.pods if problem.phrase.ahead or not roles.get(pod.name)])
     found = from_log(problem) if problem.pods and not is_refuted(problem) else None
+    if found and problem.phrase.ahead:  # Other advice, followed first, could cost its writes.
+        found = replace(found, depth="origin")
     return found and replace(
         found, sentence=found.sentence.replace("but requests fail", "but replication has stopped", 1)
     )

@@ -17,10 +17,10 @@ from quorate.diagnose.workload import ROLLED_OUT, pods_of
 from quorate.kube import Obj
 from quorate.kube.objects import WORKLOADS, containers_in, name_of
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import describe, get, kubectl
+from quorate.model.command import describe, get, kubectl, quorate
 from quorate.model.components import network_down_on
 from quorate.model.evidence import Evidence, remembered
-from quorate.model.fix import Fix, ObjectRef, Step
+from quorate.model.fix import Fix, Manual, ObjectRef, Step
 from quorate.model.logs.messages import messages_of
 from quorate.model.pod_state import PodState
 
@@ -148,8 +148,12 @@ def node_network_broken(case: Case) -> Hypothesis | None:
     assessment = Assessment(f"Node/{node}", *failing).suggests(f"{names(pods)} time out, and all run on {node}")
     assessment.notes("the pods of the same workloads on other nodes do not")
     advice = Fix(
-        f"Check kube-proxy and the network plugin on {node}. Meanwhile cordon it, and move its pods one at a time",
-        (get("pods", n="kube-system", o="wide", field_selector=f"spec.nodeName={node}"), describe("node", node)),
+        f"Check kube-proxy and the network plugin on {node}. Meanwhile quorate drain cordons it, and moves the pods that can go",
+        (
+            get("pods", n="kube-system", o="wide", field_selector=f"spec.nodeName={node}"),
+            describe("node", node),
+            Manual(quorate("drain", node)),
+        ),
         "the servers are well: do not restart them or roll them back",
     )
     return assessment.finding(f"the pods on {node}, and no others, do not reach the servers that they call", advice)

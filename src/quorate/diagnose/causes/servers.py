@@ -12,6 +12,8 @@ from quorate.diagnose.logs.faults import Fault, fault_of, faults_of
 from quorate.diagnose.logs.problems import STILL, logged_problems
 from quorate.diagnose.network.calls import Call, is_awaited, pod_serving, servers_called, uses_host_network
 from quorate.diagnose.network.complaints import complaint_about
+from quorate.diagnose.pods.full_volume import full_volume
+from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
 from quorate.kube.objects import annotations_of, containers_in, label_of, name_of, resources_of
 from quorate.kube.pod import is_ready
@@ -20,6 +22,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import Evidence, remembered
 from quorate.model.fix import Fix, ObjectRef, Step, set_annotations, set_resources
 from quorate.model.logs.messages import log_of, may_say
+from quorate.software.configuration import server_first
 
 _UNSERVED = ("refused", "unresolved", "no-leader", "too-many-connections")
 _LASTING = ("refused", "connection-gone", "no-leader", "read-only", "server-error", "pool-empty")
@@ -94,15 +97,37 @@ def server_full(case: Case) -> Hypothesis | None:
     stopped = [c for s in server.services for w, _ in server.callers_of(s) if not (c := server.other(w)).desired]
     because = "".join(f"{c.label}, which may be what empties it, is scaled to 0" for c in stopped[:1])
     fix = fault.fix(*_enlarge(fault, server))
-    claims = [label_of(claim) for claim in server.claims if _DISK.search(fault.problem.text)]
+    claims = [label_of(claim) for claim in _full_claims(fault, server)]
     what = f"{fault.what}, on {', '.join(claims[:3])}" if claims else ""
     return fault.finding(what, fix, [*claims, server, *server.pods], because=because)
 
 
+def _full_claims(fault: Fault, server: Case) -> list[Obj]:
+    """Return the PVCs that are known to be full: in the pods that the message names, else in those that log it."""
+    if not _DISK.search(fault.problem.text):
+        return []
+    problem = fault.echo or fault.problem
+    words = re.findall(r"[\w-]+", problem.text)
+    named = [pod for pod in server.pods if pod.name in words]
+    pods = named or [pod for pod in server.pods if pod.label in problem.labels]
+    is_located = bool(pods) or len(server.pods) == 1
+    claims = []
+    for pod in pods or server.pods:
+        container = next(iter(server_first(pod.spec)), {})
+        full = full_volume(server.evidence, pod.pod, container, problem.message)
+        if full and full.claim and (is_located or (server.namespace, full.claim) in server.evidence.volume_stats):
+            claims.append(server.claim_named(full.claim))
+    return [claim for claim in claims if claim]
+
+
 def _enlarge(fault: Fault, server: Case) -> list[Step]:
-    """Return the steps that double its volumes, or its own limit and, if need be, that of its container."""
+    """Return the steps that double its full volumes, or its own limit and, if need be, that of its container."""
     if _DISK.search(fault.problem.text):
-        return [step for c in server.claims for step in expansion(c, server.class_named(storage_class_name(c)))]
+        return [
+            step
+            for c in _full_claims(fault, server)
+            for step in expansion(c, server.class_named(storage_class_name(c)))
+        ]
     limit, container = fault.setting, next(iter(containers_in(server.pod_spec)), {})
     # With a procedure of its own, such as an alarm to clear, a restart does not end it. Without a volume it loses the data.
     is_enough = not fault.problem.phrase.advice and (server.claims or server.kind != "StatefulSet")

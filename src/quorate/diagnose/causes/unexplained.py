@@ -7,14 +7,14 @@ from quorate.diagnose.causes import cause
 from quorate.diagnose.causes.requests import servers_called
 from quorate.diagnose.compare import node_differences, unusual_patterns
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.messages import deciding_line, unfinished_work
+from quorate.diagnose.logs.messages import advice_of, deciding_line, unfinished_work
 from quorate.diagnose.logs.problems import OF_CLIENTS, STILL, LoggedProblem, logged_problems
 from quorate.diagnose.network.servers import passes_on, runs, server_of
 from quorate.diagnose.network.settings import setting_in
 from quorate.diagnose.nodes.states import lost_node_in
 from quorate.diagnose.pods.crashes import Crash, crashes, describe_exit, find_churn, largest_crash, log_command
 from quorate.diagnose.pods.files import given_file
-from quorate.diagnose.rollouts import advice_with_rollback, update_that_began_it
+from quorate.diagnose.rollouts import advice_with_rollback, update_that_began_it, with_rollback
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.kube.objects import label_of
 from quorate.kube.regexes import lazy_regex
@@ -292,7 +292,7 @@ def _why_unready(case: Case, pod: PodState, event: Event | None) -> tuple[str, s
     look = case.show_logs(pod.name, pod.container), case.describe("pod", pod.name)
     output = _PROBE.sub("", event.message).strip() if event is not None else ""
     if event is not None and not _OF_KUBELET.search(event.message) and (meaning := case.meaning_of(output)):
-        advice = advice_with_rollback(case, meaning.advice or "Correct what its probe reports", *look)
+        advice = with_rollback(case, advice_of(meaning, "Correct what its probe reports", *look))
         return meaning.text[0].upper() + meaning.text[1:], f"{meaning.text}: {meaning.line}", advice
     unusual = [p for p in unusual_patterns(case, pod, pod.container) if not is_probed(p.text)]
     errors = [p for p in unusual if p.is_error and p.after <= STILL]

@@ -15,8 +15,9 @@ from quorate.diagnose.storage import Break, VolumePath, volume_paths
 from quorate.kube import go_yaml
 from quorate.model.command import Command, logs
 from quorate.model.components import find_component, words_of
-from quorate.model.fix import Fix
+from quorate.model.fix import Fix, ProposedStep
 from quorate.model.wording import some
+from quorate.software.operations import Operation
 
 Rule = Callable[[VolumePath], Break | None]
 WALK: tuple[Rule, ...] = (
@@ -49,6 +50,7 @@ class Row(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     depth: Depth = "reason"
     summary: str = ""
     do: str = ""
+    steps: dict[Operation, str] = {}
     risk: str = ""
     show: tuple[str, ...] = ()
 
@@ -72,11 +74,19 @@ def _detect(id: str, rule: Rule, case: Case) -> Hypothesis | None:
     row, values = ROWS[link.row or id], _values(path, link)
     sentence, title = (row.summary or ROWS[id].summary).format_map(values), row.title
     shown = (Command.from_template(template).filled({k: v for k, v in values.items() if v}) for template in row.show)
-    advice = link.advice or Fix(row.do.format_map(values), (*shown, *link.steps), row.risk.format_map(values))
+    pods = tuple(pod.name for pod in path.pods)
+    # The rule gives a command where it knows that the step is due.
+    proposals = tuple(
+        ProposedStep(operation, text.format_map(values), pods=pods, has_command=False)
+        for operation, text in row.steps.items()
+    )
+    advice = link.advice or Fix(
+        row.do.format_map(values), (*shown, *link.steps), row.risk.format_map(values), proposals=proposals
+    )
     if link.message and (meaning := case.meaning_of(link.message)):
         sentence, title = f"{sentence}: {meaning.text}: {meaning.line}", meaning.title(title)
         if meaning.is_exact and meaning.advice:
-            advice = replace(advice, title=meaning.advice, risk=meaning.risk)
+            advice = replace(advice, title=meaning.advice, risk=meaning.risk, proposals=meaning.proposals)
     elif link.message:
         sentence += f": {link.message}"
     if others := [other.name for other, its in broken[1:] if other.label in its.seen.objects]:

@@ -11,8 +11,9 @@ claim-missing:
 missing-of-template:
   summary: '{pods} cannot start: claim {claim} does not exist'
   do: >-
-    Claim {claim} was deleted. If its volume was kept (Retain), bind that first. Else delete {pod}: the StatefulSet creates it again,
-    with a new, empty claim
+    Claim {claim} was deleted. If its volume was kept (Retain), bind that first.
+  steps:
+    restart-pod: 'Else delete {pod}: the StatefulSet creates it again, with a new, empty claim'
   show: *released
   risk: *empty
 missing-of-operator:
@@ -204,6 +205,8 @@ resize-fails:
   show: [*claim]
 resize-needs-mount:
   summary: 'claim {claim} has not grown {size}: its file system grows when a node mounts it next'
-  do: Restart its pod if this lasts. If no pod uses the claim, mount it once in any pod
+  do: If no pod uses the claim, mount it once in any pod
+  steps:
+    restart-pod: Else restart its pod if this lasts
   show: [*claim]
   risk: 'do not delete the claim: it has the data'

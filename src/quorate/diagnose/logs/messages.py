@@ -10,7 +10,7 @@ from quorate.kube.objects import containers_in, name_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, logs
 from quorate.model.evidence import Evidence, remembered
-from quorate.model.fix import Fix, ObjectRef
+from quorate.model.fix import Fix, ObjectRef, ProposedStep, Step, proposals_of
 from quorate.model.logs.lines import LogLine, parse_lines
 from quorate.model.logs.messages import HARMLESS, message_in, phrases_for
 from quorate.software.log_phrases import ADVICE
@@ -38,6 +38,7 @@ class Meaning:
     commands: tuple[Command, ...] = ()
     risk: str = ""
     kind: str = ""
+    proposals: tuple[ProposedStep, ...] = ()
 
     def title(self, title: str = "") -> str:
         """Return its text as a title if it says more than this one."""
@@ -61,7 +62,15 @@ def meaning_of(evidence: Evidence, message: str) -> Meaning | None:
     advice = advice or ADVICE.get(found.kind, "") or OF_PROBES.get(found.kind, "")
     commands = (Command.from_template(phrase.command).filled(names),) if phrase.command else ()
     text, risk = found.text.removeprefix("Output: "), phrase.with_names(phrase.risk, names)
-    return Meaning(found.meaning, text, advice, bool(phrase.meaning), commands, risk, found.kind)
+    proposals = proposals_of(phrase.advised_steps) if advice else ()
+    return Meaning(found.meaning, text, advice, bool(phrase.meaning), commands, risk, found.kind, proposals)
+
+
+def advice_of(meaning: Meaning | None, otherwise: str, *steps: Step) -> Fix:
+    """Return the advice for a message with these steps, or `otherwise` if none is known."""
+    if meaning is None or not meaning.advice:
+        return Fix(otherwise, steps)
+    return Fix(meaning.advice, steps, proposals=meaning.proposals)
 
 
 POINTER = lazy_regex(

@@ -22,10 +22,11 @@ from quorate.kube.objects import all_containers_in
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, describe, logs
 from quorate.model.components import network_down_on
-from quorate.model.fix import Fix, Step
+from quorate.model.fix import Fix, ProposedStep, Step, proposals_of
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import ASIDE, OVER, PEER_KINDS, SILENCE, LogMessage, has_ended, messages_of
 from quorate.model.pod_state import PodState, failing_containers
+from quorate.model.storage.copies import Copies
 from quorate.model.unknown_fields import UNNAMED_CONTAINER
 from quorate.software.configuration import image_name
 from quorate.software.log_phrases import GENERAL, Phrase
@@ -269,7 +270,15 @@ class LoggedProblem:
             summary, risk = phrase.with_names(phrase.advice, names_), phrase.with_names(phrase.risk, names_) or risk
         if phrase.command:
             commands = (Command.from_template(phrase.command).filled(names_),)
-        return Fix(summary, commands, risk)
+        return Fix(summary, commands, risk, proposals=self.proposals)
+
+    @property
+    def proposals(self) -> tuple[ProposedStep, ...]:
+        """The disruptive steps of the phrase or of its kind, for the pods that log it."""
+        steps = self.phrase.advised_steps
+        if "restart-server" in steps and not runs_one_of(self.spec, self.phrase.servers):
+            return proposals_of(steps)
+        return proposals_of(steps, self.case.ref, (pod.name for pod in self.pods))
 
     def explained(self, risk: str = "") -> Hypothesis | None:
         """Return the finding for a message whose phrase says by itself what to do; None if it does not."""
@@ -321,6 +330,7 @@ def logged_problems(case: Case) -> list[LoggedProblem]:
                 and not is_beside_the_point(case, pod, m)
                 and not is_one_of_many(case, pod, container, m)
                 and not _is_usual(case, pod, container, m)
+                and not _is_from_before_promotion(case, pod, m)
                 and not server_came_back(case.evidence, pod, m)
             ]
             for i, message in enumerate(messages):
@@ -334,6 +344,13 @@ def logged_problems(case: Case) -> list[LoggedProblem]:
         if troubled or unknown or at[1] in ("full", "left-behind", *FOR_GOOD) or _is_repeated([m for _, m, _ in group])
     ]
     return sorted(found, key=lambda p: (not p.decides, -len(p.pods)))
+
+
+def _is_from_before_promotion(case: Case, pod: PodState, message: LogMessage) -> bool:
+    """Whether a working primary has the complaint of a replica in its log."""
+    if message.kind != "left-behind" or pod.stage != "ready" or case.application is None or case.application.is_single:
+        return False
+    return Copies(case.evidence, case.application).is_primary(pod.name)
 
 
 def _is_usual(case: Case, pod: PodState, container: str, message: LogMessage) -> bool:
@@ -363,7 +380,7 @@ def _counts(case: Case, pod: PodState, container: str, message: LogMessage) -> b
     phrase, now = message.phrase, case.now
     if message.kind in OF_CLIENTS and runs_one_of(spec, phrase.servers) and not is_own_trouble(case, pod, message):
         return False
-    if pod.stage in ("crashing", "failed", "init"):
+    if pod.stage in ("crashing", "failed", "init") or (phrase.ahead and pod.stage == "unready"):
         return True
     if pod.stage == "ready" and message.kind in PEER_KINDS and PROBERS.search(image_name(spec)):
         return False

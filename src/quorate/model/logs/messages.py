@@ -256,6 +256,8 @@ def messages_in(evidence: Evidence, lines: Sequence[LogLine], ready: bool) -> tu
                 is_vague if bool(old.phrase.meaning) == bool(message.phrase.meaning) else bool(old.phrase.meaning)
             )
             is_vague = is_vague if old.phrase.routine == message.phrase.routine else message.phrase.routine
+            if old.phrase.ahead != message.phrase.ahead:
+                is_vague = old.phrase.ahead
             message = replace(
                 old if is_vague else message,
                 count=old.count + 1,

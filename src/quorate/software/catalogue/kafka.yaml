@@ -102,6 +102,7 @@ health:
   readiness:
   - image: kafka
     probe: {tcpSocket: {port: 9092}}
+    after-join: true
     if-declared: true
 upgrades:
 - name: Kafka

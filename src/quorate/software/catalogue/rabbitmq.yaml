@@ -84,6 +84,7 @@ health:
   readiness:
   - image: rabbitmq
     probe: {tcpSocket: {port: 5672}}
+    after-join: true
     if-declared: true
 assumes: quorum queues; classic queues are on one member and unavailable without it (--assume replication-factor=1)
 known-if: (?:default_queue_type|x-queue-type)["']?\s*[=:]\s*["']?(?:quorum|rabbit_quorum_queue)|ha-mode

@@ -2,6 +2,7 @@
 #
 # meaning  what a message of this kind says
 # advice   what to do about it, unless the phrase or the cause knows better
+# steps    the sentences that restart, scale or delete something, by their operation (../operations.py); the gate decides on them
 # risk     what to be careful of
 #
 # For diagnose/logs/faults.py, which follows a message to the object at fault:
@@ -27,16 +28,17 @@ login-denied:
   summary: "{server} refuses the login of {user}"
   changes: 'auth|pass|pwd|(?<!runAs)user|acl|secur(?!ityContext)|cred|login|secret|token|\bimage\b'
   fix: >-
-    Find out whether the password of {user} was changed in {server} or where {client} takes it from, correct the one
-    that is wrong, and restart {client}. Most databases read their password only when they start with an empty volume:
+    Find out whether the password of {user} was changed in {server} or where {client} takes it from, and correct the one
+    that is wrong: {client} reads it at its start. Most databases read their password only when they start with an empty volume:
     if only the setting was changed, put the old password back, or give the user the new one in the database
   risk: "a new volume would lose the data: do not delete the PVC for this"
 signature:
   meaning: token signature verification failed
   summary: it refuses tokens, as they were signed with another key
   fix: >-
-    Compare the key that signs the tokens with the one that checks them, and restart what has read it before it was
-    changed
+    Compare the key that signs the tokens with the one that checks them
+  steps:
+    restart: Restart what has read it before it was changed
 forbidden:
   meaning: the Kubernetes API denies its service account (Forbidden)
   fix: Allow it with a role and a binding, or name the right serviceAccountName in the pod template
@@ -55,7 +57,7 @@ too-many-connections:
   summary: "{server} takes no further connections"
   settings: 'max.?(?:user.|client.|incoming.?)?conn|max.?client|connection.?limit'
   fix: >-
-    See at the server who holds them (pg_stat_activity, SHOW PROCESSLIST, CLIENT LIST): restart a client that holds far more than it needs. Else let each pod open fewer
+    See at the server who holds them (pg_stat_activity, SHOW PROCESSLIST, CLIENT LIST): a client that holds far more than it needs has a leak. Else let each pod open fewer
     and close idle ones, run fewer pods (with an autoscaler, lower its maxReplicas), or put a pooler between them; or
     let the server take more, if its memory suffices for that
   risk: a server that takes more connections may have to be restarted, which ends the present ones
@@ -68,13 +70,17 @@ connection-gone:
   about: call
   summary: it still uses a connection to {server} that was closed
   fix: >-
-    Restart {client}, not {server}: it does not connect again by itself. Its developers should let it reconnect
+    {client} does not connect to {server} again by itself: its developers should let it reconnect
+  steps:
+    restart: Restart the client, not the server
 gave-up:
   meaning: it has stopped retrying to connect
   about: call
   summary: it has stopped trying to connect to {server}
   fix: >-
-    Restart {client}, not {server}: it does not connect again by itself. Its developers should let it reconnect
+    {client} does not connect to {server} again by itself: its developers should let it reconnect
+  steps:
+    restart: Restart the client, not the server
 leak:
   meaning: connection leak
   fix: >-
@@ -84,7 +90,9 @@ deadlock:
   meaning: thread deadlock
   summary: its threads wait for each other for ever
   fix: >-
-    Restart it: a deadlock does not end by itself. Its developers should take the locks in the same order everywhere
+    A deadlock does not end by itself: its developers should take the locks in the same order everywhere
+  steps:
+    restart: Restart it
   risk: keep the thread dump in its log before the restart
 server-error:
   meaning: a server returns an internal error
@@ -137,14 +145,18 @@ dns-loop:
   meaning: DNS forwarding loop
   advice: >-
     Let it ask the real name servers of the network: in forward of its Corefile, or in a resolv.conf without 127.0.0.53
-    for the kubelets (resolvConf; with systemd-resolved /run/systemd/resolve/resolv.conf). Then restart it
+    for the kubelets (resolvConf; with systemd-resolved /run/systemd/resolve/resolv.conf)
+  steps:
+    restart: Then restart it
 not-a-member:
   meaning: it is not a member of the cluster, or has lost its member data
   risk: >-
     a change of the template restarts the members that serve: set the update strategy to OnDelete first
-  advice: >-
-    While the other members have a majority: remove this member from the group with the tool of the software, and add it
-    again, so that it copies the data of the others. It must join an existing group, not found a new one
+  advice: It must join the existing group, not found a new one
+  steps:
+    rebuild: >-
+      While the other members have a majority: remove this member from the group with the tool of the software, and add it
+      again, so that it copies the data of the others
 not-empty:
   meaning: its data directory is not empty
   risk: >-
@@ -155,9 +167,9 @@ not-empty:
     that is still needed before anything is removed
 left-behind:
   meaning: "replication cannot resume: the changes that it needs are gone, or its data has diverged"
-  advice: >-
-    Once another member is known to have all the data: let this one copy it again, with the tool of the software or its
-    operator
+  advice: It does not catch up by itself
+  steps:
+    rebuild: Let it copy the data again, with the tool of the software or its operator
 copy-failed:
   meaning: the initial sync from another member fails
   advice: >-
@@ -197,8 +209,10 @@ old-data:
 corrupt:
   meaning: the data is corrupt
   advice: >-
-    If the application is still recovering, let it finish. If the data is damaged, copy the volume first. Let the member
-    copy the data of its peers again. Without peers, restore a snapshot
+    If the application is still recovering, let it finish. If the data is damaged, copy the volume first.
+    Without peers, restore a snapshot
+  steps:
+    rebuild: Let the member copy the data of its peers again
   risk: >-
     with an empty volume the member has lost acknowledged writes
 disk-full:
@@ -238,7 +252,7 @@ read-only-files:
   advice: >-
     If readOnlyRootFilesystem is set: mount an emptyDir where it writes. If it is the volume of its data, that has
     turned read-only after an error: look at the kernel messages of the node (dmesg) and at the storage behind the
-    volume; then delete the pod, so that it is mounted again
+    volume: only a new pod mounts it again
 missing-setting:
   meaning: a required setting, variable or key is missing
   summary: a setting is missing
@@ -290,7 +304,9 @@ key-refused:
   meaning: "a provider rejects its API key or token: expired, revoked or invalid"
   summary: a provider refuses the key of {client}
   fix: >-
-    Make a new key at the provider, put it where {client} takes it from, and restart all that use it
+    Make a new key at the provider, and put it where {client} takes it from
+  steps:
+    restart: Then restart all that use it
   risk: "what has failed meanwhile may have to be repeated: delete no queue"
 missing-object:
   meaning: a required object or kind is not in the cluster
@@ -399,7 +415,10 @@ no-identity:
   summary: the cloud does not let {client} in
   fix: >-
     Give its ServiceAccount an identity in the cloud that trusts it (namespace and name) and may do what the message
-    names. Then replace the pods: they are given it when they are created
+    names
+  steps:
+    restart: >-
+      Then replace the pods: they are given it when they are created
   risk: "allow it no more than it needs: what the role of the nodes may do, all their pods may"
 wrong-key:
   meaning: its data was encrypted with a different key

@@ -157,8 +157,8 @@ phrases:
 - kind: old-data
   pattern: 'failed to migrate.*please upgrade to version {name} first'
   meaning: 'the database of Harbor is from a version before 1.10, or was only half set up when Harbor was stopped'
-  advice: 'If Harbor is new and has no data, let it start again with an empty database, and give its first start more time. Else update to the version that the log names first ({name})'
-  risk: 'empty the database only if it is certain that nobody has used this Harbor'
+  advice: 'If Harbor is new and has no data, point it to a new database, and give its first start more time. Else update to the version that the log names first ({name})'
+  risk: 'keep the old database until it is certain that nobody has used this Harbor'
   examples: '[FATAL] [/core/main.go:179]: failed to migrate the database, error: please upgrade to version 1.10 first'
 # Mattermost
 - kind: other-address

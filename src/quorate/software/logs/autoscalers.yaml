@@ -84,8 +84,9 @@ phrases:
 - kind: missing-data
   pattern: 'InvalidLaunchTemplateName\.NotFoundException|launch template, with template (?:name|ID) {name}, does not exist'
   meaning: 'the launch template from which Karpenter starts machines was deleted, and it does not know that yet'
-  advice: 'Restart Karpenter: it makes the template again'
-  command: 'kubectl rollout restart deployment -n <namespace> karpenter'
+  advice: 'Karpenter makes the template again at its next start'
+  steps:
+    restart: 'Restart Karpenter'
   examples: 'creating fleet InvalidLaunchTemplateName.NotFoundException: The specified launch template, with template name Karpenter-shop-7225536031179167781, does not exist.'
 - kind: not-applied
   pattern: 'Node not registered with cluster|NodeNotFound.{0,80}not registered'

@@ -87,7 +87,9 @@ phrases:
 - kind: no-identity
   pattern: '(?:Failed (?:build|deploy) model|auto-?discover|Reconciler error|failed to (?:get|describe|list|provision)).{0,200}NoCredentialProviders'
   meaning: 'a controller finds no credentials for AWS: its service account has no IAM role, and its pods do not reach the metadata of their node'
-  advice: 'Give its service account an IAM role (eks.amazonaws.com/role-arn, or a Pod Identity), and restart it. If it should use the role of the nodes instead: the metadata service answers pods only with a hop limit of 2 (aws ec2 modify-instance-metadata-options --http-put-response-hop-limit 2, and in the launch template)'
+  advice: 'Give its service account an IAM role (eks.amazonaws.com/role-arn, or a Pod Identity). If it should use the role of the nodes instead: the metadata service answers pods only with a hop limit of 2 (aws ec2 modify-instance-metadata-options --http-put-response-hop-limit 2, and in the launch template)'
+  steps:
+    restart: 'With a new role, restart it'
   command: 'kubectl get serviceaccount -n kube-system -o yaml | grep role-arn'
   examples: 'Failed build model due to couldn''t auto-discover subnets: NoCredentialProviders: no valid providers in chain. Deprecated.'
 - kind: no-privilege

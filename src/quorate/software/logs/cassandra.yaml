@@ -37,7 +37,9 @@ phrases:
 - kind: invalid-setting
   pattern: "Cannot start node if snitch's (?:data center|rack)"
   meaning: 'its data was written under another name of the data center or rack than the one that it gets now'
-  advice: 'If the new name is a mistake, set the old one again. If the old one was (such as a variable that was not replaced), a node without data that is needed can begin again with an empty volume; any other has to leave the ring first (nodetool decommission)'
+  advice: 'If the new name is a mistake, set the old one again'
+  steps:
+    rebuild: 'If the old one was (such as a variable that was not replaced), a node without data that is needed can begin again with an empty volume; any other has to leave the ring first (nodetool decommission)'
   risk: 'cassandra.ignore_dc=true lets it start, but its replicas are then placed otherwise'
   examples: "Cannot start node if snitch's data center (dc2) differs from previous data center (dc1)."
 - kind: not-a-member
@@ -103,7 +105,9 @@ phrases:
 - kind: migration
   pattern: 'Column family ID mismatch|Schema version mismatch detected'
   meaning: 'the members disagree about the schema, mostly as two clients created the same table at once'
-  advice: 'Let one process alone change the schema. See nodetool describecluster; restart the members with the minority version one by one'
+  advice: 'Let one process alone change the schema. See nodetool describecluster'
+  steps:
+    restart-server: 'Restart the members with the minority version one by one'
   examples: 'org.apache.cassandra.exceptions.ConfigurationException: Column family ID mismatch (found 1a2b; expected 3c4d)'
 - kind: no-room
   pattern: 'insufficient physical memory: needed (?P<value>\d+) available {expected}'

@@ -74,7 +74,7 @@ phrases:
   pattern: '\d+ backfillfull osd'
   over: 'HEALTH_OK'
   meaning: 'a disk of Ceph is so full that no data is moved to it any more'
-  advice: 'Add disks, or delete volumes that nobody needs, before it is full: then all writes stop'
+  advice: 'Add disks before it is full: then all writes stop. quorate claims lists the volumes that nobody uses'
   risk: 'a higher ratio only postpones it'
   examples: 'HEALTH_WARN 1 backfillfull osd(s)'
 - kind: login-denied
@@ -102,7 +102,7 @@ phrases:
 - kind: unfinished
   pattern: 'deletion (?:of \S+ )?is blocked|will not be deleted until all dependents are removed'
   meaning: 'Rook waits with the deletion, because other objects or volumes still use it'
-  advice: 'The message names them: delete the claims, storage classes and pools first, if nobody needs their data, and the CephCluster last'
+  advice: 'The message names them: the CephCluster stays until its claims, storage classes and pools are gone. quorate claims shows which are still in use'
   risk: 'a finalizer that is removed by hand leaves data and disks behind'
   examples: 'CephCluster "rook-ceph/rook-ceph" will not be deleted until all dependents are removed: CephBlockPool: [replicapool]'
 - kind: harmless

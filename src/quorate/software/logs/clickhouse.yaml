@@ -47,7 +47,9 @@ phrases:
 - kind: left-behind
   pattern: "local set of parts of table {name} doesn't look like the set of parts in ZooKeeper"
   meaning: 'the data of this replica and what the keeper knows of it differ too much, so it does not load the table'
-  advice: 'Make sure that another replica has the data. Then let this one take over what the keeper says: create the file flags/force_restore_data in its data directory, and start it again'
+  advice: 'Make sure that another replica has the data'
+  steps:
+    rebuild: 'Then let this one take over what the keeper says: create the file flags/force_restore_data in its data directory, and start it again'
   examples: "DB::Exception: The local set of parts of table shop.events doesn't look like the set of parts in ZooKeeper: 65.88 million rows of 85.04 million total rows in filesystem are suspicious."
 - kind: corrupt
   pattern: 'Suspiciously (?:many|big size) \(.{1,60}\) (?:of all )?broken parts to remove'

@@ -3,7 +3,9 @@ phrases:
 - kind: unfinished
   pattern: 'expected device to be attached but was (?P<value>attaching|detaching|busy|detached)'
   meaning: 'AWS has not finished to attach the disk to the node'
-  advice: 'Wait some minutes. If it stays so, look at the state of the disk at AWS: a device name of the node that is still in use, or a faulty node, hangs there. Then drain the node and replace it'
+  advice: 'Wait some minutes. If it stays so, look at the state of the disk at AWS: a device name of the node that is still in use, or a faulty node, hangs there'
+  steps:
+    drain: 'Then drain the node and replace it'
   risk: 'detach a disk by force only when its node is off'
   examples: 'Could not attach volume "vol-0a1" to node "i-0b2": attachment of disk "vol-0a1" failed, expected device to be attached but was attaching'
 - kind: missing-data
@@ -31,7 +33,7 @@ phrases:
 - kind: cloud-quota
   pattern: 'volume limit \((?P<value>\d+)\) has been reached'
   meaning: 'the account may have no further disks ({value})'
-  advice: 'Ask the provider for a higher limit, or delete disks that nobody needs: those of released volumes (kubectl get pv) stay until somebody does'
+  advice: 'Ask the provider for a higher limit, or see with quorate claims which disks nobody uses: those of released volumes stay until somebody deletes them'
   examples: 'volume limit (10) has been reached. Current volume count is 10, please contact support.'
 - kind: not-applied
   pattern: 'cannot be attached to the VM because (?:it|the VM) is not in the same zone|because it is in zone .{1,30} VM .{0,40}zone'

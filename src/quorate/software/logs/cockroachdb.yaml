@@ -15,7 +15,9 @@ phrases:
 - kind: other-cluster
   pattern: 'belongs to cluster "?{holder}"? but is attempting to connect to a gossip network for cluster "?{name}'
   meaning: 'its data belongs to another cluster than the nodes in its --join'
-  advice: 'Let it join its own cluster. If its data is that of an old installation which nobody needs, give it a new claim'
+  advice: 'Let it join its own cluster'
+  steps:
+    rebuild: 'If its data is that of an old installation which nobody needs, give it a new claim'
   risk: 'keep the volumes of both until you know which data counts'
   examples: 'node 1 belongs to cluster "5a1cbf9d-46ae" but is attempting to connect to a gossip network for cluster "0b3c1d8e-99a1"'
 - kind: certificate

@@ -64,7 +64,9 @@ phrases:
 - kind: invalid-setting
   pattern: 'server wal_level property must be .?logical'
   meaning: 'PostgreSQL does not write what Debezium needs to follow its changes'
-  advice: 'Set wal_level=logical in PostgreSQL, and restart it (in Amazon RDS: rds.logical_replication=1)'
+  advice: 'Set wal_level=logical in PostgreSQL (in Amazon RDS: rds.logical_replication=1)'
+  steps:
+    restart-server: 'Then restart PostgreSQL'
   examples: "Postgres server wal_level property must be 'logical' but is: 'replica'"
 - kind: left-behind
   pattern: 'The connector is trying to read (?:bin)?log starting at .*, but this is no longer available on the server(?!\. Forcing)'

@@ -91,7 +91,9 @@ phrases:
 - kind: other-cluster
   pattern: 'previously joined a cluster with UUID \[{name}\] and is now trying to join a different cluster with UUID \[{holder}\]|join validation on cluster state with a different cluster uuid {name} than local cluster uuid {holder}'
   meaning: 'its data belongs to another cluster, mostly as two members founded one each'
-  advice: 'Keep the members with the data that counts, and let the others join with an empty data directory. Remove cluster.initial_master_nodes once the cluster is there'
+  advice: 'Find out which members have the data that counts. Remove cluster.initial_master_nodes once the cluster is there'
+  steps:
+    rebuild: 'Let the others join with an empty data directory'
   risk: 'keep the volumes of both until you know which data counts'
   examples: 'This node previously joined a cluster with UUID [a1B2] and is now trying to join a different cluster with UUID [c3D4]. This is forbidden'
 - kind: other-release

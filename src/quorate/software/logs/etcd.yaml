@@ -13,13 +13,17 @@ phrases:
 - kind: not-a-member
   pattern: 'has already been bootstrapped'
   meaning: 'the others know this member, but it starts without its data: its volume is new, empty or only an emptyDir'
-  advice: 'While the others have a majority: remove it (etcdctl member remove with its ID), add it again (member add), and let it start with ETCD_INITIAL_CLUSTER_STATE=existing. Keep its data on a claim, or this happens with each new pod'
+  advice: 'Keep its data on a claim, or this happens with each new pod'
+  steps:
+    rebuild: 'While the others have a majority: remove it (etcdctl member remove with its ID), add it again (member add), and let it start with ETCD_INITIAL_CLUSTER_STATE=existing'
   risk: 'do not start all members anew to get rid of this: the data of the others is the only one'
   examples: 'discovery failed: member 8e9e05c52164694d has already been bootstrapped'
 - kind: not-a-member
   pattern: 'the member has been permanently removed from the cluster'
   meaning: 'this member was removed from the cluster, and starts with the data that it had before'
-  advice: 'While the others have a majority: add it again (etcdctl member add), empty the data directory of this member only (or delete its claim and pod), and let it start with ETCD_INITIAL_CLUSTER_STATE=existing'
+  advice: 'Find out whether it was removed on purpose (etcdctl member list)'
+  steps:
+    rebuild: 'While the others have a majority: add it again (etcdctl member add), empty the data directory of this member only (or delete its claim and pod), and let it start with ETCD_INITIAL_CLUSTER_STATE=existing'
   risk: 'never remove the data of a second member as well'
   examples: 'E | etcdserver: the member has been permanently removed from the cluster'
 - kind: not-a-member
@@ -72,7 +76,9 @@ phrases:
 - kind: not-a-member
   pattern: "bad member ID arg|Member ID wasn't properly stored"
   meaning: 'the file in which its start script keeps the ID of this member is empty, as after a hard stop of its node'
-  advice: 'While the other members have a majority: take its ID from etcdctl member list, and write it into the file member_id in its data. Or remove this member (etcdctl member remove), delete only its own claim and pod, and let it join again with ETCD_INITIAL_CLUSTER_STATE=existing'
+  advice: 'While the other members have a majority: take its ID from etcdctl member list, and write it into the file member_id in its data'
+  steps:
+    rebuild: 'Or remove this member (etcdctl member remove), delete only its own claim and pod, and let it join again with ETCD_INITIAL_CLUSTER_STATE=existing'
   risk: 'never do so with several members at once, or while the others have no majority'
   examples: ['Error: bad member ID arg (strconv.ParseUint: parsing "": invalid syntax), expecting ID in Hex', "Member ID wasn't properly stored, the member will try to join the cluster by it's own"]
 - kind: tls-mismatch
@@ -162,7 +168,9 @@ phrases:
 - kind: corrupt
   pattern: 'cannot open database at {file} \(invalid database\)|panic: invalid (?:database|page type)'
   meaning: 'its database file is damaged'
-  advice: 'While the others have a majority: remove this member (etcdctl member remove), delete only its own data, add it again (etcdctl member add), and let it copy theirs. If it is the only one, restore a snapshot (etcdutl snapshot restore)'
+  advice: 'If it is the only one, restore a snapshot (etcdutl snapshot restore)'
+  steps:
+    rebuild: 'While the others have a majority: remove this member (etcdctl member remove), delete only its own data, add it again (etcdctl member add), and let it copy theirs'
   risk: 'copy the volume first, if no other member and no snapshot has the data'
   examples: 'panic: cannot open database at /var/lib/etcd/member/snap/db (invalid database)'
 - kind: no-leader

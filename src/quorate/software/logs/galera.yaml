@@ -23,7 +23,9 @@ phrases:
 - kind: left-behind
   pattern: 'Node consistency compromi[sz]ed|Inconsistent by consensus|Inconsistency detected:'
   meaning: 'the data of this member differs from that of the others, so it has left the cluster'
-  advice: 'Let it copy all data again: stop this member, and start it with an empty data directory while the others run. Then find out what was written to it alone, such as tables without a primary key or with SET wsrep_on=OFF'
+  advice: 'Find out what was written to it alone, such as tables without a primary key or with SET wsrep_on=OFF'
+  steps:
+    rebuild: 'Let it copy all data again: stop this member, and start it with an empty data directory while the others run'
   risk: 'only do so while another member is synced'
   examples: ['[ERROR] WSREP: Node consistency compromized, leaving cluster...', '[ERROR] WSREP: Inconsistency detected: Inconsistent by consensus on 7c1e:42']
 - kind: harmless
@@ -36,3 +38,11 @@ phrases:
   meaning: 'a member of another Galera cluster ({holder}) tries to join this one ({name})'
   advice: 'Give all members of one cluster the same wsrep_cluster_name. If they are two clusters, correct the addresses in wsrep_cluster_address of the other one'
   examples: "[Note] WSREP: handshake failed, my group: 'shop', peer group: 'test'"
+- kind: left-behind
+  pattern: 'Reversing history: \d+ -> \d+'
+  over: 'Synchronized with group'
+  ahead: true
+  meaning: 'it has newer data than the cluster, which was bootstrapped from a stale member'
+  advice: 'Snapshot or copy its volume at once: it has the only copy of the newest writes, and its next start overwrites them. Stop the writes of clients. mariadbd --wsrep-recover on the copy gives its position; let the owner of the data decide whether to bootstrap from that copy'
+  risk: 'it refuses only once, and the kubelet starts it again by itself'
+  examples: '[ERROR] WSREP: ./gcs/src/gcs_group.cpp:group_post_state_exchange():467: Reversing history: 16 -> 8, this member has applied 8 more events than the primary component.Data loss is possible. Must abort.'

@@ -284,7 +284,9 @@ phrases:
 - kind: login-denied
   pattern: 'The requested URL returned error: 401|^HTTP probe failed with statuscode: 401'
   meaning: 'the server does not take the user and password of this request, or it has none'
-  advice: 'A probe that logs in takes its password from the Secret of the installation. If it was changed in the server alone, such as in its web interface, put the new one into the Secret, too, and restart the pods. A probe without a login needs a path that anybody may read'
+  advice: 'A probe that logs in takes its password from the Secret of the installation. If it was changed in the server alone, such as in its web interface, put the new one into the Secret, too. A probe without a login needs a path that anybody may read'
+  steps:
+    restart: 'After a change of the Secret, restart the pods'
   examples: 'curl: (22) The requested URL returned error: 401'
 - kind: no-privilege
   pattern: '(?:\b403\b|rpc error|status code).{0,80}permission denied|code = PermissionDenied'

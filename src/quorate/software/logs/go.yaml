@@ -98,6 +98,8 @@ phrases:
 - kind: certificate
   pattern: 'TLS handshake error from (?P<host>[\d.]+|\[[\da-f:]+\]):\d+: remote error: tls: (?:bad|unknown) certificate'
   meaning: 'who calls it ({host}) does not accept its certificate'
-  advice: 'If it serves a webhook, the caller is the API server: caBundle in the configuration of the webhook has to be the authority of the certificate that the pod has now. With cert-manager see whether its cainjector runs; restart the pod if it still has an older certificate. Other callers need that authority as well'
+  advice: 'If it serves a webhook, the caller is the API server: caBundle in the configuration of the webhook has to be the authority of the certificate that the pod has now. With cert-manager see whether its cainjector runs. Other callers need that authority as well'
+  steps:
+    restart-pod: 'Restart the pod if it still has an older certificate'
   command: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations'
   examples: 'http: TLS handshake error from 10.0.0.5:43212: remote error: tls: bad certificate'

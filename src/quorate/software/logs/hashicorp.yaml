@@ -20,7 +20,9 @@ phrases:
 - kind: wrong-key
   pattern: 'No installed keys could decrypt the message'
   meaning: 'its key for gossip is another one than that of the other members'
-  advice: 'Give all servers and clients the same key (gossipEncryption), and restart those that have the old one. consul keyring -list shows which keys are in use'
+  advice: 'Give all servers and clients the same key (gossipEncryption). consul keyring -list shows which keys are in use'
+  steps:
+    restart: 'Then restart those that have the old one'
   examples: 'memberlist: failed to receive: No installed keys could decrypt the message from=10.0.0.7:8301'
 - kind: invalid-setting
   pattern: 'Multiple private IPv4 addresses found'
@@ -30,7 +32,9 @@ phrases:
 - kind: not-a-member
   pattern: 'refusing to rejoin cluster because server has been offline for more than'
   meaning: 'the server was away for so long that the others may have forgotten it'
-  advice: 'If the other servers have a leader: empty the data of this one server only, and let it join again. If none has, set server_rejoin_age_max higher on all of them'
+  advice: 'If no server has a leader, set server_rejoin_age_max higher on all of them'
+  steps:
+    rebuild: 'If the other servers have a leader: empty the data of this one server only, and let it join again'
   risk: 'never empty the data of more than one server'
   examples: 'refusing to rejoin cluster because server has been offline for more than the configured server_rejoin_age_max (168h0m0s) - consider wiping your data dir'
 - kind: not-set-up
@@ -60,7 +64,9 @@ phrases:
 - kind: login-denied
   pattern: '403 \(ACL not found\)'
   meaning: 'Consul does not know its token: it is from an earlier installation, or has not reached this agent yet'
-  advice: 'If it stays so, restart the pod, so that it logs in again. After a new installation also delete the Secrets with the tokens of the old one'
+  advice: 'After a new installation, delete the Secrets with the tokens of the old one'
+  steps:
+    restart-pod: 'If it stays so, restart the pod, so that it logs in again'
   examples: 'Unable to get Agent services: error="Unexpected response code: 403 (ACL not found)"'
 - kind: twice
   pattern: 'Node name \S+ is reserved by node'

@@ -23,7 +23,7 @@ phrases:
 - kind: not-applied
   pattern: '(?:"{name}" )?has no deployed releases'
   meaning: 'the first installation of this Helm release ({name}) never succeeded, so there is nothing to upgrade'
-  advice: 'See in its history why, and correct that. Then roll back to a revision that worked if there is one; else uninstall the failed release and install again'
+  advice: 'See in its history why, and correct that. Then roll back to a revision that worked if there is one; else repeat helm upgrade --install, which takes over a failed release'
   risk: 'uninstalling deletes what the release has made so far, claims of its templates too: look whether they have data'
   command: 'helm history {name} -n <namespace>'
   examples: 'Error: UPGRADE FAILED: "web" has no deployed releases'

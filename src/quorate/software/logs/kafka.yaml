@@ -174,7 +174,9 @@ phrases:
 - kind: other-cluster
   pattern: 'INCONSISTENT_CLUSTER_ID|InconsistentClusterIdException(?!: The Cluster ID)'
   meaning: 'the members have different cluster ids: each has formatted its data with one of its own'
-  advice: 'Give all controllers and brokers the same id (CLUSTER_ID, KAFKA_CLUSTER_ID or kraft.clusterId). A member keeps the one that is in meta.properties on its volume: only one without data may be formatted anew'
+  advice: 'Give all controllers and brokers the same id (CLUSTER_ID, KAFKA_CLUSTER_ID or kraft.clusterId). A member keeps the one that is in meta.properties on its volume'
+  steps:
+    rebuild: 'Only one without data may be formatted anew'
   risk: 'delete no claim of a broker that has topics'
   examples: 'Unexpected error INCONSISTENT_CLUSTER_ID in VOTE response'
 - kind: no-leader

@@ -21,12 +21,14 @@ phrases:
   over: 'Successfully released change log lock'
   meaning: 'a start that was cut off has left its lock in the database (table databasechangeloglock), so nobody may change the schema'
   advice: 'Make sure that no other pod of the application is starting or migrating. Then take the lock away in the database: UPDATE databasechangeloglock SET locked=false, lockgranted=null, lockedby=null WHERE id=1. Give the start more time, so that no probe ends it in the middle'
-  risk: 'two migrations at the same time damage the schema: first scale to one pod'
+  risk: 'two migrations at the same time damage the schema: only one pod may run meanwhile'
   examples: 'liquibase.exception.LockException: Could not acquire change log lock.  Currently locked by keycloak-0 (10.244.1.7) since 2/3/26, 4:11 PM'
 - kind: unfinished
   pattern: 'User with username ''{name}'' already added to .*keycloak-add-user\.json'
   meaning: 'the container was started again in the middle of its first start, and finds its own half-done work'
-  advice: 'Delete the pod, so that it begins with fresh files, and give the first start more time: a startup probe, or a longer delay of the liveness probe'
+  advice: 'Give the first start more time: a startup probe, or a longer delay of the liveness probe'
+  steps:
+    restart-pod: 'Delete the pod, so that it begins with fresh files'
   examples: "User with username 'admin' already added to '/opt/jboss/keycloak/standalone/configuration/keycloak-add-user.json'"
 - kind: harmless
   pattern: 'JGRP000015: the (?:send|receive) buffer of socket|ISPN000569: Unable to persist Infinispan internal caches|ISPN000554: jboss-marshalling is deprecated|build time non-cli options were found, but will be ignored during run time'

@@ -33,7 +33,7 @@ phrases:
 - kind: runtime-down
   pattern: '\[ERROR CRI\]|unknown service runtime\.v1\w*\.|CRI v1 runtime API is not implemented'
   meaning: 'containerd runs, but does not serve Kubernetes: its CRI plugin is switched off, as in the configuration that comes with the package of Docker, or it is too old: Kubernetes 1.26 and newer need containerd 1.6'
-  advice: 'See its version (containerd --version), and update it if need be. Write a whole configuration (containerd config default > /etc/containerd/config.toml) with SystemdCgroup = true, and restart it'
+  advice: 'See its version (containerd --version), and update it if need be. Write a whole configuration (containerd config default > /etc/containerd/config.toml) with SystemdCgroup = true, and restart containerd'
   examples: ['[ERROR CRI]: container runtime is not running: output: validate service connection: CRI v1 runtime API is not implemented for endpoint', 'unknown service runtime.v1alpha2.RuntimeService']
 - kind: node-setup
   pattern: 'localhost:10248/healthz.{0,40}failed with error|It seems like the kubelet isn''t running or healthy'

@@ -112,7 +112,7 @@ phrases:
 - kind: node-setup
   pattern: 'unable to upgrade connection: pod does not exist'
   meaning: 'the API server asks another machine than the one that runs the pod: the kubelets report an address that several nodes share, as with Vagrant'
-  advice: 'Let each kubelet report the address by which the nodes reach each other (--node-ip in KUBELET_EXTRA_ARGS), and restart it. kubectl get nodes -o wide shows the addresses'
+  advice: 'Let each kubelet report the address by which the nodes reach each other (--node-ip in KUBELET_EXTRA_ARGS), and restart the kubelet. kubectl get nodes -o wide shows the addresses'
   command: 'kubectl get nodes -o wide'
   examples: 'error: unable to upgrade connection: pod does not exist'
 - kind: refused

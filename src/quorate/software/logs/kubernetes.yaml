@@ -35,7 +35,7 @@ phrases:
 - kind: immutable
   pattern: 'only dynamically provisioned pvc can be resized'
   meaning: 'the storage class of the claim does not allow it to grow, or its volume was made by hand'
-  advice: 'If its driver can expand volumes, set allowVolumeExpansion: true in the storage class, and try again. A volume that was made by hand cannot grow through its claim: move the data to a larger one, for a replica by building it anew there'
+  advice: 'If its driver can expand volumes, set allowVolumeExpansion: true in the storage class, and try again. A volume that was made by hand cannot grow through its claim: quorate resize --storage-class copies the data to a larger one'
   examples: 'persistentvolumeclaims "data-db-0" is forbidden: only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize'
 - kind: budget
   pattern: 'would violate the pod''s disruption budget'
@@ -43,7 +43,9 @@ phrases:
 - kind: immutable
   pattern: 'updates to statefulset spec for fields other than .{1,200} are forbidden'
   meaning: 'a field of a StatefulSet would have to change that cannot be changed, such as its claim templates, serviceName or selector'
-  advice: 'Delete only the StatefulSet, so that its pods and claims stay (kubectl delete statefulset NAME --cascade=orphan), and apply or upgrade again. A larger size in the claim templates holds for new claims only: expand the claims that exist themselves. quorate resize --storage or --storage-class changes the template and the claims, also to a smaller size'
+  advice: 'A larger size in the claim templates holds for new claims only: expand the claims that exist themselves. quorate resize --storage or --storage-class changes the template and the claims, also to a smaller size'
+  steps:
+    orphan: 'For other fields, delete only the StatefulSet, so that its pods and claims stay (--cascade=orphan), and apply or upgrade again'
   risk: 'without --cascade=orphan all its pods end'
   examples: "StatefulSet.apps \"db\" is invalid: spec: Forbidden: updates to statefulset spec for fields other than 'replicas', 'template', 'updateStrategy' and 'minReadySeconds' are forbidden"
 - kind: invalid-setting
@@ -90,7 +92,9 @@ phrases:
   pattern: 'https://{host}:{port}/(?:apis?[/?]|version|healthz|openapi)[^"\s]*"?\)?: dial tcp \S+ connect: no route to host'
   over: 'Successfully retrieved node IP|Caches are synced'
   meaning: 'a firewall refuses what the pod sends to the API server ({host}): "no route to host" is what the firewall of a node answers'
-  advice: 'On the nodes stop firewalld, or let it forward the range of the pods and open the ports of the cluster (6443, 10250, and that of the network plugin). A default rule REJECT in iptables does the same. Then restart the pod'
+  advice: 'On the nodes stop firewalld, or let it forward the range of the pods and open the ports of the cluster (6443, 10250, and that of the network plugin). A default rule REJECT in iptables does the same'
+  steps:
+    restart-pod: 'Then restart the pod'
   command: 'kubectl get pods -n kube-system -o wide'
   examples: ['Kubernetes API connection failure: Get "https://10.96.0.1:443/version": dial tcp 10.96.0.1:443: connect: no route to host', 'Failed to list *v1.Node: Get https://10.96.0.1:443/api/v1/nodes?resourceVersion=0: dial tcp 10.96.0.1:443: connect: no route to host']
 - kind: missing-object

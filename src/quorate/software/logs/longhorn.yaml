@@ -19,13 +19,17 @@ phrases:
 - kind: corrupt
   pattern: 'setting v\.Status\.Robustness to faulted|\bis (?:in )?faulted\b(?: state)?|volume \S+ faulted\b'
   meaning: 'no copy of the volume works any more, mostly since nodes were restarted or lost their connection at once'
-  advice: 'Stop the pod that uses it, and bring the nodes with its copies back. Longhorn then salvages it by itself (auto-salvage), or by Salvage in its interface, where the newest copy is chosen. Else restore a backup'
+  advice: 'Bring the nodes with its copies back. Once no pod uses it, Longhorn salvages it by itself (auto-salvage), or by Salvage in its interface, where the newest copy is chosen. Else restore a backup'
+  steps:
+    stop: 'For the salvage, stop the pod that uses it'
   risk: 'delete neither the volume nor its replicas: their files are still on the disks'
   examples: ['Engine of volume dead unexpectedly, setting v.Status.Robustness to faulted', 'cannot expand volume when it is in faulted state']
 - kind: disk-fails
   pattern: '/dev/longhorn/\S+ is apparently in use by the system|format of disk "/dev/longhorn/{name}" failed'
   meaning: 'multipathd of the node has taken the disk of Longhorn'
-  advice: 'Exclude its disks in /etc/multipath.conf of all nodes (blacklist { devnode "^sd[a-z0-9]+" }), restart multipathd, and delete the pod'
+  advice: 'Exclude its disks in /etc/multipath.conf of all nodes (blacklist { devnode "^sd[a-z0-9]+" }), and restart multipathd'
+  steps:
+    restart-pod: 'Then delete the pod'
   risk: 'do not format the disk by hand'
   examples: '/dev/longhorn/pvc-1 is apparently in use by the system; will not make a filesystem here!'
 - kind: unfinished

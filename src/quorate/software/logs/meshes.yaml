@@ -27,7 +27,9 @@ phrases:
 - kind: certificate
   pattern: 'Failed to certify identity|issuer certificate (?:is not valid anymore|has expired)|not valid anymore\. Expired on {value}'
   meaning: 'the certificate from which the mesh makes those of its proxies has expired'
-  advice: 'Renew the issuer certificate, and the trust anchor if that has expired as well, then restart the identity service and the workloads'
+  advice: 'Renew the issuer certificate, and the trust anchor if that has expired as well'
+  steps:
+    restart: 'Then restart the identity service and the workloads'
   command: 'linkerd check --proxy'
   examples: ['Failed to certify identity error=status: Internal', '* 3044022019354d identity.linkerd.cluster.local not valid anymore. Expired on 2026-12-06T10:41:07Z']
 - kind: harmless
@@ -48,9 +50,10 @@ phrases:
 - kind: certificate
   pattern: 'do not have the current trust bundle and must be restarted'
   meaning: 'pods of the mesh still trust the CA of an earlier installation'
-  advice: 'Restart the workloads that the check lists: they get the new trust anchor when they start'
+  advice: 'Pods get the new trust anchor when they start'
+  steps:
+    restart: 'Restart the workloads that the check lists'
   risk: 'until all have restarted, those with the old one and those with the new one do not talk to each other'
-  command: 'kubectl rollout restart deployment <name> -n <namespace>'
   examples: 'Some pods do not have the current trust bundle and must be restarted:'
 - kind: login-denied
   pattern: 'ca request failed, starting attempt|failed to sign CSR: .{0,120}Unauthenticated'

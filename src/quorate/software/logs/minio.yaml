@@ -49,7 +49,7 @@ phrases:
 - kind: wrong-key
   pattern: 'Unable to initialize config system: Invalid credentials|Rotating credentials failed'
   meaning: 'its volume was set up with another user and password than it gets now'
-  advice: 'Give it the old ones back, from an earlier version of its Secret or the values of the first installation, and change them with mc afterwards. Only if nobody needs the data: begin with an empty volume'
+  advice: 'Give it the old ones back, from an earlier version of its Secret or the values of the first installation, and change them with mc afterwards'
   examples: 'ERROR Unable to initialize server switching into safe-mode: Unable to initialize config system: Invalid credentials'
 - kind: old-data
   pattern: 'Unable to initialize config system: invalid character'

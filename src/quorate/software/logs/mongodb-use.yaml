@@ -168,7 +168,9 @@ phrases:
 - kind: corrupt
   pattern: 'Unable to read the storage engine metadata file|NoSuchKey: 2: No such file or directory - (?P<file>\S+\.wt)'
   meaning: 'files of its data are missing or damaged'
-  advice: 'Copy the volume first. While the other members of the replica set run: start this one with an empty data directory, so that it copies theirs. If it is the only one, restore a backup; mongod --repair on the copy saves what can still be read'
+  advice: 'Copy the volume first. If it is the only member, restore a backup; mongod --repair on the copy saves what can still be read'
+  steps:
+    rebuild: 'While the other members of the replica set run: start this one with an empty data directory, so that it copies theirs'
   examples: ['Unable to read the storage engine metadata file: InvalidBSON', 'Reason: NoSuchKey: 2: No such file or directory - /data/db/sizeStorer.wt: handle-open: open']
 - kind: invalid-setting
   pattern: 'Local replica set configuration document set name differs from command line set name'

@@ -87,12 +87,16 @@ phrases:
   pattern: 'too stale to (?:catch up|use)|is too stale|RS102'
   over: 'transition to (?:primary|secondary)|"newState":"SECONDARY"'
   meaning: 'the other members no longer have the part of the oplog that it needs next, so it stays behind for good'
-  advice: 'Let it copy all data again: stop this member, and start it with an empty data directory while a majority of the others runs. Then enlarge the oplog'
+  advice: 'It needs an initial sync. Enlarge the oplog, so that this does not happen again'
+  steps:
+    rebuild: 'Let it copy all data again: stop this member, and start it with an empty data directory while a majority of the others runs'
   examples: 'We are too stale to use mongo-1.mongo:27017 as a sync source'
 - kind: other-cluster
   pattern: 'replica set IDs do not match, ours: {name}; remote node''s: {holder}'
   meaning: 'it belongs to another replica set of the same name: somebody initiated it on its own'
-  advice: 'Keep the members with the data that counts. Let the others start with an empty data directory, and add them to the replica set'
+  advice: 'Find out which members have the data that counts'
+  steps:
+    rebuild: 'Let the others start with an empty data directory, and add them to the replica set'
   risk: 'keep the volumes of both until you know which data counts'
   examples: 'replica set IDs do not match, ours: 65f1c2a4; remote node''s: 66a0b913'
 - kind: not-a-member

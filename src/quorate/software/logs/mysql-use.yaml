@@ -57,14 +57,16 @@ phrases:
 - kind: corrupt
   pattern: 'Missing redo log file|File \S*ib_logfile0 was not found|Inconsistent tablespace ID|Cannot create redo log files because data files are corrupt|Multiple files found for the same tablespace ID'
   meaning: 'files of its data are missing or doubled: a copy of the volume that is not complete, files that were removed by hand, or a first start that was interrupted'
-  advice: 'If it was the first start, and there is no data yet: begin with an empty volume, and give the container more time and memory. Otherwise copy the volume first, and restore a backup or build this member again from another one'
+  advice: 'If it was the first start, and there is no data yet: let it initialize a new folder of the volume (subPath), and give the container more time and memory. Otherwise copy the volume first, and restore a backup'
+  steps:
+    rebuild: 'Build this member again from another one'
   risk: 'remove no ib_logfile, #innodb_redo or ibdata1: what is not yet in the tables would be lost'
   examples: ['[ERROR] [MY-013882] [InnoDB] Missing redo log file ./#innodb_redo/#ib_redo10 (with start_lsn = 19656704).', '[ERROR] [MY-012960] [InnoDB] Cannot create redo log files because data files are corrupt or the database was not shut down cleanly after creating the data files.']
 - kind: unfinished
   pattern: 'Failed to find valid data directory|designated data directory \S+ is unusable|Data Dictionary initialization failed'
   routine: true
   meaning: 'its first start was interrupted, so its data directory is only half there; or an error in the lines above it keeps it from its data'
-  advice: 'Read the lines above it first. If this database has never run: begin with an empty volume, and give the container enough memory, and a startupProbe of some minutes'
+  advice: 'Read the lines above it first. If this database has never run: let it initialize a new folder of the volume (subPath), and give the container enough memory, and a startupProbe of some minutes'
   risk: 'if it has run before, its data is still there: do not delete the claim'
   examples: ['[ERROR] [MY-011011] [Server] Failed to find valid data directory.', '[ERROR] [MY-013236] [Server] The designated data directory /var/lib/mysql/ is unusable. You can remove all files that the server added to it.']
 - kind: node-setup
@@ -99,7 +101,9 @@ phrases:
 - kind: corrupt
   pattern: 'Bad magic header in tc log|Can.t init tc log|delete tc log and start \w+ with --tc-heuristic-recover'
   meaning: 'the file tc.log, in which MariaDB notes transactions that it is just committing, is damaged: a hard stop, or a start with another version'
-  advice: 'Copy the volume. Then, while the server is stopped, move tc.log out of its data directory, and start it again with the version that it had. If it still complains, start it once with --tc-heuristic-recover=rollback'
+  advice: 'Copy the volume. The file tc.log has to leave its data directory while the server is down, and the next start needs the version that it had. If it still complains, start it once with --tc-heuristic-recover=rollback'
+  steps:
+    stop: 'Stop the server to move tc.log away'
   risk: 'do not remove other files: all other data is still there'
   examples: ['[ERROR] Bad magic header in tc log', "[ERROR] Can't init tc log", "[ERROR] Crash recovery failed. Either correct the problem (if it's, for example, out of memory error) and restart, or delete tc log and start server with --tc-heuristic-recover={commit|rollback}"]
 - kind: locked
@@ -111,12 +115,16 @@ phrases:
 - kind: corrupt
   pattern: 'Header page consists of zero bytes in datafile'
   meaning: 'a file of its data is empty: its first start was interrupted, or the volume lost what was written last'
-  advice: 'If this database has never run, begin with an empty volume, and give the first start more time and memory. Otherwise copy the volume, and restore a backup or build this member again from another one'
+  advice: 'If this database has never run, let it initialize a new folder of the volume (subPath), and give the first start more time and memory. Otherwise copy the volume, and restore a backup'
+  steps:
+    rebuild: 'Build this member again from another one'
   examples: '[ERROR] [MY-012224] [InnoDB] Header page consists of zero bytes in datafile: ./ibdata1'
 - kind: left-behind
   pattern: 'Could not execute (?:Write|Update|Delete)_rows event on table \S+;|HA_ERR_(?:FOUND_DUPP_KEY|KEY_NOT_FOUND)'
   meaning: 'its rows differ from those of its source, mostly as somebody wrote to this copy, so a change does not fit and replication has stopped'
-  advice: 'Let nobody write to copies (read_only; in MySQL super_read_only), and build this one again from its source. Skipping the change leaves the difference'
+  advice: 'Let nobody write to copies (read_only; in MySQL super_read_only). Skipping the change leaves the difference'
+  steps:
+    rebuild: 'Build this one again from its source'
   examples: "Last_SQL_Error: Could not execute Write_rows event on table shop.orders; Duplicate entry '1' for key 'PRIMARY', Error_code: 1062; handler error HA_ERR_FOUND_DUPP_KEY"
 - kind: refused
   pattern: 'Max connect timeout reached while reaching hostgroup {offset}'
@@ -175,6 +183,8 @@ phrases:
   pattern: 'Could not find first log file name in binary log index'
   over: 'receiver thread .*connected to source|Slave I/O thread: connected to master'
   meaning: 'its source does not have the binary log at which this copy wants to begin'
-  advice: 'If the source was set up anew or its logs were purged: provision the copy again from a backup or a clone of it, and let clients read from the source until then'
+  advice: 'Find out whether the source was set up anew, or its logs were purged'
+  steps:
+    rebuild: 'Provision the copy again from a backup or a clone of it, and let clients read from the source until then'
   risk: 'do not just begin at the newest log: what lies between would be missing'
   examples: "Got fatal error 1236 from master when reading data from binary log: 'Could not find first log file name in binary log index file'"

@@ -128,7 +128,9 @@ phrases:
 - kind: corrupt
   pattern: '(?:privilege tables|mysql\.plugin table).*''{name}'' doesn''t exist'
   meaning: 'its data has no system tables: they were never created, or part of the data is missing'
-  advice: 'If this database has never run: begin with an empty volume, and let the script of the image create the data (leave out command). Otherwise copy the volume first, and restore a backup or build this member again from another one'
+  advice: 'If this database has never run: let the script of the image create the data (leave out command) in a new folder of the volume (subPath). Otherwise copy the volume first, and restore a backup'
+  steps:
+    rebuild: 'Build this member again from another one'
   risk: 'if it has run before, do not create the system tables anew: accounts and rights would be lost'
   examples: 'Fatal error: Can''t open and lock privilege tables: Table ''mysql.user'' doesn''t exist'
 - kind: old-data
@@ -141,7 +143,11 @@ phrases:
   pattern: 'Process completed with error: wsrep_sst_|State transfer to \S+ \([^)]*\) failed|\bSST failed|SST (?:request|script) (?:aborted|failed)|Failed to prepare for .?(?:mysqldump|rsync|mariabackup|xtrabackup)|Will never receive state'
   examples: ['[ERROR] WSREP: Process completed with error: wsrep_sst_mariabackup --role ''joiner'' --address ''10.1.0.5'': 2 (No such file or directory)', '[ERROR] WSREP: SST failed: 1 (Operation not permitted)']
 - kind: left-behind
-  pattern: 'binary logs containing GTIDs that the (?:slave|replica) requires|This member has more executed transactions than those present in the group'
+  pattern: 'This member has more executed transactions than those present in the group|(?:Slave|Replica) has more GTIDs than the (?:master|source) has'
+  over: 'This server was declared online'
+  ahead: true
+  meaning: 'it has transactions that the others lack'
+  advice: 'Copy its volume first: it is ahead, and may have the only copy of them. Compare gtid_executed of the members, and let the owner of the data decide which copy counts'
   examples: ['The member contains transactions not present in the group: This member has more executed transactions than those present in the group.']
 - kind: not-permitted
   pattern: 'data file ''{file}'' must be writable|Can''t create/write to file ''{file}'' \((?:Errcode:|OS errno) 13|Operating system error number 13 in a file operation|data directory exists (?:and|but) is not writable'
@@ -181,17 +187,21 @@ phrases:
   pattern: 'SSL connection error: (?:.{0,30}wrong version number|unknown error number|socket layer receive error)'
   examples: "OperationalError: (2026, 'SSL connection error: wrong version number')"
 - kind: left-behind
-  pattern: 'Got fatal error 1236 from (?:source|master) when reading data from binary log'
+  pattern: 'Got fatal error 1236 from (?:source|master) when reading data from binary log|binary logs containing GTIDs that the (?:slave|replica) requires'
   over: 'receiver thread .*connected to source|Slave I/O thread: connected to master'
   meaning: 'its source no longer has the binary log that this copy needs next, so it stays behind for good'
-  advice: 'Provision the copy again from a backup or a clone of its source, and let clients read from the source until then. Then let the source keep its binary logs longer (binlog_expire_logs_seconds)'
+  advice: 'Let the source keep its binary logs longer (binlog_expire_logs_seconds)'
+  steps:
+    rebuild: 'Provision the copy again from a backup or a clone of its source, and let clients read from the source until then'
   risk: 'do not reset the binary logs of the source, and skip no transactions: the copy would differ from it'
   examples: "[ERROR] [MY-013114] [Repl] Replica I/O for channel '': Got fatal error 1236 from source when reading data from binary log: 'Cannot replicate because the source purged required binary logs.'"
 - kind: left-behind
   pattern: '(?:Replica|Slave) SQL\b.*(?:Could not execute|failed executing transaction|Error_code: \d)|(?:replica|slave) SQL thread aborted'
   over: '(?:Replica|Slave) SQL thread .*(?:initialized|starting replication)'
   meaning: 'it cannot apply a change of its source, as its own data differs, and has stopped to follow it'
-  advice: 'Find out who writes to the copy, and make it read-only (read_only; in MySQL super_read_only). Then provision it again from a backup or a clone of its source'
+  advice: 'Find out who writes to the copy, and make it read-only (read_only; in MySQL super_read_only)'
+  steps:
+    rebuild: 'Provision it again from a backup or a clone of its source'
   risk: 'to skip the change would only hide that the data differs'
   examples: "[ERROR] [MY-010584] [Repl] Replica SQL for channel '': Could not execute Write_rows event on table shop.orders; Duplicate entry '5' for key 'orders.PRIMARY', Error_code: 1062"
 - kind: left-behind

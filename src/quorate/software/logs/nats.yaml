@@ -34,7 +34,9 @@ phrases:
   pattern: 'JetStream (?:has not established contact with a) meta leader'
   over: 'new metadata leader'
   meaning: 'JetStream has no leader yet: more than half of the servers must run and reach each other'
-  advice: 'See whether the other servers run. If the StatefulSet starts them one by one (podManagementPolicy: OrderedReady), the first waits for the others, and these for the first: the policy must be Parallel. It cannot be changed, so delete the StatefulSet without its pods (--cascade=orphan), and create it again. Let probes ask /healthz?js-server-only=true'
+  advice: 'See whether the other servers run. If the StatefulSet starts them one by one (podManagementPolicy: OrderedReady), the first waits for the others, and these for the first: the policy must be Parallel. Let probes ask /healthz?js-server-only=true'
+  steps:
+    orphan: 'The policy cannot be changed, so delete the StatefulSet without its pods (--cascade=orphan), and create it again'
   risk: 'keep the claims: streams are there'
   examples: ['{"status":"unavailable","error":"JetStream has not established contact with a meta leader"}']
 - kind: harmless
@@ -101,7 +103,9 @@ phrases:
 - kind: wrong-key
   pattern: 'Error decrypting our (?:stream|consumer) metafile|unable to recover keys'
   meaning: 'its streams were encrypted with another key than the one that it has now, so it leaves them out'
-  advice: 'Give JetStream the key back with which they were written (jetstream.key, from its Secret or a backup of that), and restart the servers. A Secret that is made anew with each installation has to be kept'
+  advice: 'Give JetStream the key back with which they were written (jetstream.key, from its Secret or a backup of that). A Secret that is made anew with each installation has to be kept'
+  steps:
+    restart: 'Then restart the servers'
   risk: 'create no streams of the same names meanwhile, and delete no claims'
   examples: 'Error decrypting our stream metafile: unable to recover keys'
 - kind: harmless
@@ -112,7 +116,9 @@ phrases:
   pattern: 'JetStream is not current with the meta leader|Falling behind in health check'
   over: 'JetStream cluster recovery complete|Self is new JetStream cluster metadata leader'
   meaning: 'this server still copies what the leader of JetStream has, and counts as not ready until then'
-  advice: 'Give it time, and let no probe end it meanwhile: a startupProbe with many tries, and /healthz?js-server-only=true for the others. If "applied" in its log does not grow for minutes, restart this one pod'
+  advice: 'Give it time, and let no probe end it meanwhile: a startupProbe with many tries, and /healthz?js-server-only=true for the others'
+  steps:
+    restart-pod: 'If "applied" in its log does not grow for minutes, restart this one pod'
   risk: 'one server at a time, and keep its claim'
   examples: ['Healthcheck failed: "JetStream is not current with the meta leader"', 'RAFT [9R4RvVMj - _meta_] Falling behind in health check, commit 59078 != applied 58988']
 - kind: harmless

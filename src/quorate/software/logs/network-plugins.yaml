@@ -111,8 +111,10 @@ phrases:
 - kind: twice
   pattern: 'Inconsistent entries for "?(?P<value>[\d./]+)|Received update for IP range I own'
   meaning: 'two nodes believe that a range of addresses is theirs, so Weave does not connect them'
-  advice: 'One of them has kept the state of an earlier cluster. Drain that node, remove /var/lib/weave/weave-netdata.db there, and restart it'
-  risk: 'its pods lose their addresses: drain the node first'
+  advice: 'One of them has kept the state of an earlier cluster'
+  steps:
+    drain: 'Drain that node, remove /var/lib/weave/weave-netdata.db there, and restart it'
+  risk: 'its pods lose their addresses'
   command: 'kubectl get nodes -o wide'
   examples: 'connection shutting down due to error: Inconsistent entries for "10.32.0.0": owned by 1a:2b but incoming message says 3c:4d'
 - kind: node-setup
@@ -124,8 +126,9 @@ phrases:
 - kind: node-setup
   pattern: 'IPVS proxier will not be used because the following required kernel modules are not loaded|can''t (?:find|use) .{0,20}ip_?vs'
   meaning: 'kube-proxy is to use IPVS, and the node lacks its kernel modules'
-  advice: 'Load ip_vs, ip_vs_rr, ip_vs_wrr, ip_vs_sh and nf_conntrack on all nodes, and name them in /etc/modules-load.d so that they are there after a restart. Then restart kube-proxy. Older versions use iptables instead, which works as well'
-  command: 'kubectl rollout restart daemonset/kube-proxy -n kube-system'
+  advice: 'Load ip_vs, ip_vs_rr, ip_vs_wrr, ip_vs_sh and nf_conntrack on all nodes, and name them in /etc/modules-load.d so that they are there after a restart. Older versions use iptables instead, which works as well'
+  steps:
+    restart: 'Then restart kube-proxy'
   examples: 'IPVS proxier will not be used because the following required kernel modules are not loaded: [ip_vs_rr ip_vs_wrr ip_vs_sh]'
 - kind: no-network
   pattern: 'error getting ClusterInformation: Get "?https://(?P<host>127\.0\.0\.1|localhost):{port}/(?P<path>apis?)/.{0,200}connection refused'

@@ -52,13 +52,17 @@ phrases:
 - kind: disk-fails
   pattern: 'already mounted or mount point busy'
   meaning: 'another process of the node has taken the disk, often multipathd'
-  advice: "See on the node who has it (lsof, multipath -ll). If it is multipathd, exclude the disks of the storage driver in /etc/multipath.conf (blacklist), restart multipathd, and then the pod"
+  advice: 'See on the node who has it (lsof, multipath -ll). If it is multipathd, exclude the disks of the storage driver in /etc/multipath.conf (blacklist), and restart multipathd'
+  steps:
+    restart-pod: 'Then restart the pod'
   risk: 'do not format the disk, and do not delete the volume'
   examples: 'mount: /var/lib/kubelet/plugins/driver.example/globalmount: /dev/sdx already mounted or mount point busy.'
 - kind: node-setup
   pattern: '(?P<file>/proc/sys/\S*/{name}): (?:permission denied|read-only file system|operation not permitted)'
   meaning: 'it may not set the kernel parameter ({name}) of its node'
-  advice: 'Set it on the host that runs the node (a container such as LXC may not), and tell the program to leave it alone: kube-proxy with conntrack.maxPerCore: 0 and conntrack.min: 0 in its configuration. Until then drain the node'
+  advice: 'Set it on the host that runs the node (a container such as LXC may not), and tell the program to leave it alone: kube-proxy with conntrack.maxPerCore: 0 and conntrack.min: 0 in its configuration'
+  steps:
+    drain: 'Until then drain the node'
   examples: 'open /proc/sys/net/netfilter/nf_conntrack_max: permission denied'
 - kind: harmless
   pattern: 'Failed to get system container stats|failed to get cgroup stats for|Failed to get the kubelet''s cgroup|(?:CPU|Memory)Accounting not enabled for pid'

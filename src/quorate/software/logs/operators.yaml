@@ -4,7 +4,9 @@ phrases:
 - kind: missing-object
   pattern: 'if kind is a CRD, it should be installed before calling Start.{0,200}?no matches for kind \\?"{name}\\?"'
   meaning: 'the cluster does not know a kind of object that the operator works with ({name}): its CustomResourceDefinitions are missing, or older than the operator'
-  advice: 'Apply the CustomResourceDefinitions of exactly this version of the operator, then restart it. helm upgrade does not change those that a chart has under crds/'
+  advice: 'Apply the CustomResourceDefinitions of exactly this version of the operator. helm upgrade does not change those that a chart has under crds/'
+  steps:
+    restart: 'Then restart the operator'
   command: 'kubectl get crds --sort-by=.metadata.creationTimestamp'
   examples: 'if kind is a CRD, it should be installed before calling Start {"kind": "Shop.example.org", "error": "no matches for kind "Shop" in version "example.org/v1""}'
 - kind: retired-version

@@ -57,12 +57,14 @@ phrases:
 - kind: invalid-setting
   pattern: 'WAL was generated with "?wal_level=(?P<value>minimal)'
   meaning: 'the primary writes too little log for a replica or a restore (wal_level = minimal)'
-  advice: 'Set wal_level = replica on the primary, restart it, and take a new base backup'
+  advice: 'Set wal_level = replica on the primary, and take a new base backup once it runs with that'
   examples: 'FATAL:  WAL was generated with wal_level=minimal, cannot continue recovering'
 - kind: invalid-setting
   pattern: 'target server needs to use either data checksums or "(?P<variable>wal_log_hints) = on"'
   meaning: 'pg_rewind cannot bring back the old primary: its data has no checksums, and wal_log_hints is off'
-  advice: 'Build this member again from the new primary (with Patroni patronictl reinit), and set wal_log_hints = on for the next time'
+  advice: 'Set wal_log_hints = on for the next time'
+  steps:
+    rebuild: 'Build this member again from the new primary (with Patroni patronictl reinit)'
   examples: 'pg_rewind: fatal: target server needs to use either data checksums or "wal_log_hints = on"'
 - kind: invalid-setting
   pattern: 'syntax error in file "{file}" line'
@@ -84,7 +86,7 @@ phrases:
   routine: true
   over: 'database system is ready to accept'
   meaning: 'PostgreSQL still reads its write-ahead log, and takes connections once its data is consistent'
-  advice: 'Wait while its log goes on. If it stays there for long, the log that it needs is missing: look for "requested WAL segment" or errors of restore_command; a replica is then built again from its primary'
+  advice: 'Wait while its log goes on. If it stays there for long, the log that it needs is missing: look for "requested WAL segment" or errors of restore_command'
   examples: ['FATAL:  the database system is not yet accepting connections', 'DETAIL:  Consistent recovery state has not been yet reached.']
 - kind: invalid-setting
   pattern: '(?P<variable>max_\w+) = (?P<value>\d+) is a lower setting than on the (?:primary|master) server, where its value was {expected}'
@@ -128,7 +130,9 @@ phrases:
 - kind: disk-fails
   pattern: 'could not (?:open|read|write|fsync|stat|extend) [^:]{1,160}: (?:I/O|Input/output) error'
   meaning: 'a disk cannot be read or written: the volume was taken away below the running server, or the storage fails. That does not mean that the data is damaged'
-  advice: 'Look at the kernel messages of the node (dmesg) and at the storage behind the volume. If that is well again, delete the pod, so that the volume is mounted anew'
+  advice: 'Look at the kernel messages of the node (dmesg) and at the storage behind the volume'
+  steps:
+    restart-pod: 'If that is well again, delete the pod, so that the volume is mounted anew'
   risk: 'repair nothing before the storage is well'
   examples: ['ERROR:  could not open file "base/16384/16433": I/O error', 'PANIC:  could not fsync file "pg_wal/000000010000000000000002": Input/output error']
 - kind: corrupt
@@ -137,3 +141,10 @@ phrases:
   advice: 'See what the volume holds, and whether the right one is mounted. If it ever had data, restore it from a backup or a replica. Only if it never had any, let it set up a new directory'
   risk: 'copy the volume first. A pg_control of another server, or one made by pg_resetwal, makes the rest inconsistent'
   examples: 'could not open file "/srv/ledger/global/pg_control": No such file or directory'
+- kind: left-behind
+  pattern: 'pg_rewind: (?:error|fatal): could not find (?:previous WAL record|common ancestor)'
+  over: 'started streaming WAL from primary|pg_rewind: Done'
+  ahead: true
+  meaning: 'this former primary cannot be rewound, and may have writes that the new primary never got'
+  advice: 'Copy its volumes, also that of the WAL: if the promoted replica was behind, they are the only full copy. Compare the data of both, and let its owner decide. It follows again only after a new base backup, which discards those writes'
+  examples: 'pg_rewind: error: could not find previous WAL record at 0/9000028'

@@ -63,7 +63,9 @@ phrases:
 - kind: no-room
   pattern: 'out of shared memory|increase "?max_locks_per_transaction'
   meaning: 'a transaction locks more tables than max_locks_per_transaction has room for, as with many partitions or a dump of many tables'
-  advice: 'Raise max_locks_per_transaction, for example from 64 to 256, and restart PostgreSQL, its replicas first'
+  advice: 'Raise max_locks_per_transaction, for example from 64 to 256'
+  steps:
+    restart-server: 'Then restart PostgreSQL, its replicas first'
   examples: ['ERROR:  out of shared memory', 'HINT:  You might need to increase max_locks_per_transaction.']
 - kind: unfinished
   pattern: 'must be vacuumed within \d+ transactions|is not accepting commands (?:to avoid wraparound|that assign new)'
@@ -74,13 +76,17 @@ phrases:
 - kind: no-room
   pattern: 'number of requested standby connections exceeds "?max_wal_senders|all replication slots are in use'
   meaning: 'more replicas and backups want the write-ahead log than max_wal_senders or max_replication_slots allows'
-  advice: 'Look for slots that nobody reads any more (pg_replication_slots, active = f), or raise the setting, and restart PostgreSQL'
+  advice: 'Look for slots that nobody reads any more (pg_replication_slots, active = f), or raise the setting'
+  steps:
+    restart-server: 'For a new setting, restart PostgreSQL'
   risk: 'drop a slot only if its reader is gone for good'
   examples: ['FATAL:  number of requested standby connections exceeds "max_wal_senders" (currently 10)', 'ERROR:  all replication slots are in use']
 - kind: missing-setting
   pattern: 'logical decoding requires "?(?P<variable>wal_level)"? >= "?logical'
   meaning: 'logical replication needs wal_level = logical, and the server has another one'
-  advice: 'Set wal_level = logical, and restart PostgreSQL; managed databases have a parameter of their own for it (rds.logical_replication, cloudsql.logical_decoding)'
+  advice: 'Set wal_level = logical; managed databases have a parameter of their own for it (rds.logical_replication, cloudsql.logical_decoding)'
+  steps:
+    restart-server: 'Then restart PostgreSQL'
   examples: 'ERROR:  logical decoding requires wal_level >= logical'
 - kind: invalid-setting
   pattern: 'prepared statement "{name}" (?:already exists|does not exist)'
@@ -131,7 +137,9 @@ phrases:
 - kind: no-leader
   pattern: 'all backend nodes are down, pgpool requires'
   meaning: 'Pgpool has given up all PostgreSQL servers behind it, and does not take them back by itself'
-  advice: 'Look whether they run and have a primary. If they do: restart the pods of Pgpool, or attach the servers (pcp_attach_node)'
+  advice: 'Look whether they run and have a primary. If they do: attach the servers (pcp_attach_node)'
+  steps:
+    restart: 'Or restart the pods of Pgpool'
   examples: 'DETAIL:  all backend nodes are down, pgpool requires at least one valid node'
 - kind: certificate
   pattern: 'connection requires a valid client certificate'

@@ -254,20 +254,25 @@ phrases:
   pattern: ': +ERROR: +requested WAL segment {file} has already been removed'
   over: 'started streaming WAL from primary'
   meaning: 'its primary no longer has the write-ahead log that this copy needs next, so it stays behind for good'
-  advice: 'Build the copy again from its primary (pg_basebackup; with Patroni patronictl reinit), and let clients read from the primary until then. Then let the primary keep more of it (a replication slot, or wal_keep_size)'
+  advice: 'Let the primary keep more write-ahead log (a replication slot, or wal_keep_size)'
+  steps:
+    rebuild: 'Build the copy again from its primary (pg_basebackup; with Patroni patronictl reinit), and let clients read from the primary until then'
   examples: 'FATAL:  could not receive data from WAL stream: ERROR:  requested WAL segment 0000000100000A2F000000D1 has already been removed'
 - kind: left-behind
   pattern: 'requested starting point \S+ on timeline \d+ is not in this server''s history|requested timeline \d+ (?:is not a child of this server''s history|does not contain minimum recovery point)|highest timeline \d+ of the primary is behind recovery timeline'
   over: 'started streaming WAL from primary'
   meaning: 'after a takeover it has writes that the new primary never had, so it cannot follow that one'
-  advice: 'Bring it back with pg_rewind, or build it again from its primary (with Patroni patronictl reinit)'
+  advice: 'Copy its volume, and let the owner of the data decide whether those writes are needed. It follows again only after pg_rewind or a new base backup, and both discard them'
+  ahead: true
   risk: 'writes that only this member has are gone then: keep a copy of its volume if they may matter'
   examples: 'FATAL:  requested timeline 7 is not a child of this server''s history'
 - kind: left-behind
   pattern: 'replication slot "{name}" does not exist|can no longer get changes from replication slot "{name}"|invalidating (?:obsolete )?(?:replication )?slot "{name}"'
   over: 'started streaming WAL from primary'
   meaning: 'the replication slot that it reads from is gone or no longer valid'
-  advice: 'Create the slot again on the primary; if the copy then misses write-ahead log, build it again from its primary'
+  advice: 'Create the slot again on the primary'
+  steps:
+    rebuild: 'If the copy then misses write-ahead log, build it again from its primary'
   examples: 'FATAL:  could not start WAL streaming: ERROR:  replication slot "standby_2" does not exist'
 - kind: archive
   pattern: 'archive command (?:failed with exit code \d+|was terminated by)'
@@ -294,7 +299,9 @@ phrases:
 - kind: other-cluster
   pattern: 'database system identifier differs between the primary and standby|system ID mismatch, node {name} belongs to a different cluster'
   meaning: 'its data was not copied from the present primary: one of both was initialised again'
-  advice: 'Find out which member has the data that counts. Build the others again from it (with Patroni patronictl reinit)'
+  advice: 'Find out which member has the data that counts'
+  steps:
+    rebuild: 'Build the others again from it (with Patroni patronictl reinit)'
   risk: 'keep the volumes of both until you know which data counts'
   examples: ['FATAL:  database system identifier differs between the primary and standby', 'CRITICAL: system ID mismatch, node db-1 belongs to a different cluster: 7312 != 7455']
 - kind: other-release
@@ -319,7 +326,9 @@ phrases:
 - kind: corrupt
   pattern: 'could not open (?:directory|relation mapping file) "{file}": No such file'
   meaning: 'directories are missing in its data, so the volume came back incomplete, or was copied without its empty directories'
-  advice: 'Copy the volume first. A copy of a running primary is best built anew from that. For the only one find out what happened to the storage: if just empty directories such as pg_tblspc and pg_replslot are missing, create them again (mkdir, mode 0700, same owner); if more is missing, restore a backup'
+  advice: 'Copy the volume first. Find out what happened to the storage: if just empty directories such as pg_tblspc and pg_replslot are missing, create them again (mkdir, mode 0700, same owner); if more is missing, restore a backup'
+  steps:
+    rebuild: 'A copy of a running primary is best built anew from that'
   examples: 'FATAL:  could not open directory "pg_replslot": No such file or directory'
 - kind: harmless
   pattern: '^FATAL: +(?:role|database) "(?:root|-\w)" does not exist'

@@ -6,7 +6,7 @@ phrases:
 - kind: locked
   pattern: 'lock DB directory: resource temporarily unavailable'
   meaning: 'another Prometheus has the same volume open: mostly the pod from before the update, which still runs'
-  advice: 'Let the old pod end before the new one starts: strategy Recreate for its Deployment (server.strategy.type in the chart), or a StatefulSet. To get over this update, delete the old pod'
+  advice: 'Let the old pod end before the new one starts: strategy Recreate for its Deployment (server.strategy.type in the chart), or a StatefulSet'
   risk: 'do not delete the lock file: two servers would write to the same data'
   examples: 'opening storage failed: lock DB directory: resource temporarily unavailable'
 - kind: corrupt

@@ -27,7 +27,9 @@ phrases:
   examples: 'epmd error for host queue-1.queue.shop: nxdomain (non-existing domain)'
 - kind: no-leader
   meaning: 'it waits for the members that ended after it, and they do not answer'
-  advice: 'Start all members at once: a StatefulSet with podManagementPolicy OrderedReady starts the others only when this one is ready, so replace it (kubectl delete statefulset NAME --cascade=orphan) by one with Parallel. If the others are lost, rabbitmqctl force_boot on the member that ended last'
+  advice: 'Start all members at once: a StatefulSet with podManagementPolicy OrderedReady starts the others only when this one is ready, so it needs Parallel. If the others are lost, rabbitmqctl force_boot on the member that ended last'
+  steps:
+    orphan: 'For another policy, delete the StatefulSet with --cascade=orphan, and create it again'
   risk: 'force_boot on another member loses what came later; delete no claims'
   pattern: 'Waiting for (?:Mnesia|Khepri) (?:tables|leader) for \d+ ms, [1-8] retries left|timeout_waiting_for_(?:tables|leader|khepri_leader)'
   over: 'Successfully synced tables|Server startup complete|Time to start RabbitMQ'
@@ -92,7 +94,7 @@ phrases:
 - kind: no-leader
   pattern: 'inconsistent_database|running_partitioned_network|Network partition detected|Partial partition detected'
   meaning: 'the members did not reach each other for a while, and now each part has queues of its own'
-  advice: 'Choose the part whose messages matter most, and restart the members of the other one. For the future set cluster_partition_handling = pause_minority'
+  advice: 'Back up each part, and let the owner of the data choose the one whose messages matter most: the members of the other one rejoin at their next start, without theirs. For the future set cluster_partition_handling = pause_minority'
   risk: 'what was published to the part that is restarted is lost: let its consumers read it first'
   examples: 'Mnesia(rabbit@queue-0): ** ERROR ** mnesia_event got {inconsistent_database, running_partitioned_network, rabbit@queue-1}'
 - kind: not-permitted
@@ -140,7 +142,9 @@ phrases:
 - kind: no-leader
   pattern: 'Peer discovery: could not discover (?:and|or) join another node|could not auto-cluster with node|could not join any of the discovered nodes'
   meaning: 'it does not reach the other members, and begins a cluster of its own'
-  advice: 'Compare rabbitmqctl cluster_status in each pod. The members need the same Erlang cookie, the names of the headless Service also before they are ready (publishNotReadyAddresses), and ports 4369 and 25672. A new one that is alone and empty can join then: rabbitmqctl stop_app, reset, join_cluster, start_app'
+  advice: 'Compare rabbitmqctl cluster_status in each pod. The members need the same Erlang cookie, the names of the headless Service also before they are ready (publishNotReadyAddresses), and ports 4369 and 25672'
+  steps:
+    rebuild: 'A new one that is alone and empty can join then: rabbitmqctl stop_app, reset, join_cluster, start_app'
   risk: 'reset deletes what this member has: never on one with queues of its own'
   examples: ['Peer discovery: could not discover and join another node; proceeding as a standalone node', "Peer discovery: could not auto-cluster with node 'rabbit@queue-0': {error,tables_not_present}"]
 - kind: no-leader
@@ -176,7 +180,9 @@ phrases:
 - kind: corrupt
   pattern: 'schema_integrity_check_failed'
   meaning: 'a member lacks a part of the tables that all members share, as after an upgrade that not all took part in'
-  advice: 'While the others run: let this one member copy them again (rabbitmqctl stop_app, force_reset, join_cluster, start_app). If all say so, go back to the version that ran before'
+  advice: 'If all members say so, go back to the version that ran before'
+  steps:
+    rebuild: 'While the others run: let this one member copy them again (rabbitmqctl stop_app, force_reset, join_cluster, start_app)'
   risk: 'force_reset deletes the queues that only this member has'
   examples: '{schema_integrity_check_failed,[{table_attributes_mismatch,rabbit_queue'
 - kind: unfinished

@@ -111,7 +111,9 @@ phrases:
 - kind: read-only-files
   pattern: '(?:Failed opening|Can''t open|Error (?:opening|writing)|Write error).{0,120}: Read-only file system'
   meaning: 'the volume of its data is mounted read-only, as after an error of its disk'
-  advice: 'Look at the kernel messages of the node (dmesg) and at the storage behind the volume. Once that is well, delete the pod: the volume is then checked and mounted again'
+  advice: 'Look at the kernel messages of the node (dmesg) and at the storage behind the volume'
+  steps:
+    restart-pod: 'Once that is well, delete the pod: the volume is then checked and mounted again'
   risk: 'what was written since the last save is only in memory: while another member has it, begin with the replicas'
   examples: 'Failed opening the RDB file dump.rdb (in server root dir /data) for saving: Read-only file system'
 - kind: not-permitted
@@ -120,7 +122,10 @@ phrases:
 - kind: corrupt
   pattern: '(?:Bad file format|Unexpected end of file) reading the append only file'
   meaning: 'its append-only file is damaged, as after a hard stop or on a full disk'
-  advice: 'Copy the folder of its data first. Then let redis-check-aof --fix cut the file at the damaged place, in a pod that mounts the claim while Redis is scaled to 0. If another member has the data, let this one copy that instead. See whether the volume is full'
+  advice: 'Copy the folder of its data first, and see whether the volume is full. redis-check-aof --fix cuts the file at the damaged place, and needs the server to be down. Do not use valkey-check-aof --fix of version 9: it empties a good base file'
+  steps:
+    stop: 'Scale it to 0, repair the file in a pod that mounts the claim, and scale it up again'
+    rebuild: 'Rather than repair the file, let this member copy the data again'
   risk: 'what was written after the damaged place is lost: see what it would cut before you let it'
   examples: 'Bad file format reading the append only file appendonly.aof.1.incr.aof: make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>'
 - kind: invalid-setting
@@ -289,7 +294,9 @@ phrases:
 - kind: invalid-setting
   pattern: '>>> ''sentinel known-\S+ |Wrong hostname or port for sentinel|Duplicate runid for sentinel'
   meaning: 'the file that Sentinel has written for itself lists another member twice, or with an address that it cannot use'
-  advice: 'Delete the pod instead of letting its container start again: the file is then made anew from its template, and Sentinel finds the others through the master'
+  advice: 'A new pod makes the file anew from its template, and Sentinel finds the others through the master'
+  steps:
+    restart-pod: 'Delete the pod instead of letting its container start again'
   risk: 'one pod at a time, while the other Sentinels and the master run'
   examples: ['Wrong hostname or port for sentinel.', ">>> 'sentinel known-sentinel shopmaster 10.0.0.10 26379 2156b04daef7'"]
 - kind: not-set-up

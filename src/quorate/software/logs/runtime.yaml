@@ -19,13 +19,15 @@ phrases:
 - kind: node-setup
   pattern: '"(?P<name>cni0|cbr0)" already has an IP address different from (?P<expected>[\d./]+)'
   meaning: 'the node still has the bridge ({name}) of an earlier network, with another range'
-  advice: 'Drain the node, delete that bridge there (ip link delete), and let its pods start again: the network plugin makes a new one'
+  advice: 'The network plugin makes a new bridge once the old one is gone'
+  steps:
+    drain: 'Drain the node, delete that bridge there (ip link delete), and let its pods start again'
   risk: 'pods that still run on the node lose their network'
   examples: 'plugin type="bridge" failed (add): failed to set bridge addr: "cni0" already has an IP address different from 10.244.1.1/24'
 - kind: node-setup
   pattern: 'expected cgroupsPath to be of format'
   meaning: 'the kubelet and the container runtime of the node use different cgroup drivers'
-  advice: 'Let both use systemd: cgroupDriver: systemd in /var/lib/kubelet/config.yaml, and SystemdCgroup = true in /etc/containerd/config.toml. Restart both'
+  advice: 'Let both use systemd: cgroupDriver: systemd in /var/lib/kubelet/config.yaml, and SystemdCgroup = true in /etc/containerd/config.toml. Restart the runtime, then the kubelet'
   examples: 'runc create failed: expected cgroupsPath to be of format "slice:prefix:name" for systemd cgroups, got "/kubepods/burstable/pod1/abc" instead: unknown'
 - kind: node-setup
   pattern: 'undefined symbol: seccomp_\w+'
@@ -68,7 +70,9 @@ phrases:
 - kind: disk-full
   pattern: 'mkdir /sys/fs/cgroup/\S+: no space left on device'
   meaning: 'the kernel of the node makes no more cgroups: old kernels do not free those of containers that are gone'
-  advice: 'Drain and restart the node, and update its kernel. Its disks are not full'
+  advice: 'Update the kernel of the node. Its disks are not full'
+  steps:
+    drain: 'Drain and restart the node'
   examples: 'mkdir /sys/fs/cgroup/memory/kubepods/burstable/pod1/abc: no space left on device'
 - kind: disk-full
   pattern: '(?:OCI runtime create failed|failed to create (?:containerd|shim)|failed to extract layer|create container)\b.{0,600}: no space left on device'
@@ -83,7 +87,9 @@ phrases:
 - kind: node-setup
   pattern: 'write \S*cpu\.cfs_quota_us: invalid argument'
   meaning: 'the kernel refuses the CPU limit of a container that starts again, an error of old kernels'
-  advice: 'Delete the pod, so that all of it starts anew, and update the kernel of the node'
+  advice: 'Update the kernel of the node'
+  steps:
+    restart-pod: 'Delete the pod, so that all of it starts anew'
   examples: 'failed to write "-1": write /sys/fs/cgroup/cpu/kubepods/pod1/cpu.cfs_quota_us: invalid argument: unknown'
 - kind: invalid-setting
   pattern: 'short-name "{value}" did not resolve to an alias'

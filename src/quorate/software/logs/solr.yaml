@@ -21,6 +21,8 @@ phrases:
 - kind: no-leader
   pattern: 'No registered leader was found after waiting'
   meaning: 'a shard of a collection has no leader: the nodes with its copies are down, or still recover'
-  advice: 'Bring back the nodes that have copies of this shard: /admin/collections?action=CLUSTERSTATUS names them. If all are there, restart them one after the other'
+  advice: 'Bring back the nodes that have copies of this shard: /admin/collections?action=CLUSTERSTATUS names them'
+  steps:
+    restart-server: 'If all are there, restart them one after the other'
   risk: 'force a leader (FORCELEADER) only if the newest copy is lost for good'
   examples: 'No registered leader was found after waiting for 4000ms , collection: books slice: shard1'

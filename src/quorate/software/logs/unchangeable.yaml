@@ -11,14 +11,18 @@ phrases:
 - kind: immutable
   pattern: '(?:Deployment|DaemonSet|ReplicaSet)(?:\.apps)? "{name}" is invalid: spec\.selector: Invalid value.*field is immutable'
   meaning: 'the selector of a workload ({name}) cannot be changed once it exists: its labels or its name in the chart have changed'
-  advice: 'Give it the old labels again. Or delete the workload and apply again, at a time when its pods may be away'
+  advice: 'Give it the old labels again'
+  steps:
+    delete: 'Or delete the workload and apply again, at a time when its pods may be away'
   risk: 'its pods end until the new ones are ready; claims and their data stay'
   command: 'kubectl get deployment,daemonset {name} -n <namespace> -o wide'
   examples: 'Deployment.apps "web" is invalid: spec.selector: Invalid value: v1.LabelSelector{}: field is immutable'
 - kind: immutable
   pattern: 'pod updates may not change fields other than'
   meaning: 'a pod that exists can hardly be changed: only its images, and few other fields'
-  advice: 'Change the Deployment, StatefulSet or Job that makes the pod, which then makes new ones. If it has none, such as the test of a chart, delete the pod and apply it again'
+  advice: 'Change the Deployment, StatefulSet or Job that makes the pod, which then makes new ones'
+  steps:
+    restart-pod: 'If it has none, such as the test of a chart, delete the pod and apply it again'
   risk: 'a pod without an owner is not made again by itself, and what it has written outside of volumes is gone'
   command: 'kubectl get pod <name> -n <namespace> -o jsonpath="{.metadata.ownerReferences}"'
   examples: 'The Pod "web" is invalid: spec: Forbidden: pod updates may not change fields other than `spec.containers[*].image`, `spec.initContainers[*].image`'

@@ -108,12 +108,16 @@ phrases:
 - kind: disk-fails
   pattern: 'Stale (?:NFS )?file handle'
   meaning: 'the file server no longer knows the folder that is mounted: it was made anew, or the server was moved'
-  advice: 'Delete the pod, so that the volume is mounted again. If that is not enough, unmount it on the node (umount -l), and see whether the folder and its export are still there'
+  advice: 'See whether the folder and its export are still there'
+  steps:
+    restart-pod: 'Delete the pod, so that the volume is mounted again. If that is not enough, unmount it on the node (umount -l)'
   examples: ["ls: cannot access '/data': Stale file handle", 'stat /data/snapshot: stale NFS file handle']
 - kind: disk-fails
   pattern: 'Transport endpoint is not connected'
   meaning: 'the process that provides the mounted folder (FUSE) has ended: the pod of the driver on this node was restarted or killed'
-  advice: 'Delete the pod, so that the volume is mounted again. Then see why the driver on its node has ended, such as a memory limit that is too low'
+  advice: 'See why the driver on its node has ended, such as a memory limit that is too low'
+  steps:
+    restart-pod: 'Delete the pod, so that the volume is mounted again'
   examples: "ls: cannot access '/data': Transport endpoint is not connected"
 - kind: no-room
   pattern: 'maximum number of data disks allowed to be attached to a VM of this size is (?P<expected>\d+)'
@@ -163,16 +167,22 @@ phrases:
 - kind: missing-object
   pattern: 'has GET error for volume attachment {name}'
   meaning: 'the node waits for an attachment of the volume that no longer exists, as after its restart'
-  advice: 'Delete the pod, so that the volume is attached anew. If the next one waits, too, restart the kubelet of that node'
+  advice: 'The volume has to be attached anew'
+  steps:
+    restart-pod: 'Delete the pod, so that the volume is attached anew. If the next one waits, too, restart the kubelet of that node'
   examples: 'volume pvc-1 has GET error for volume attachment csi-b211: volumeattachments.storage.k8s.io "csi-b211" not found'
 - kind: missing-file
   pattern: '(?:read|open) {file}: is a directory|EISDIR: illegal operation on a directory, read|Is a directory: ''{file}'''
   meaning: 'a folder is where it expects a file ({file}): mostly the mounted Secret or ConfigMap has no such key'
-  advice: 'Compare the keys of the Secret or ConfigMap with subPath and items of the mount: for a subPath that is no key, Kubernetes mounts an empty folder. Then restart the pod'
+  advice: 'Compare the keys of the Secret or ConfigMap with subPath and items of the mount: for a subPath that is no key, Kubernetes mounts an empty folder'
+  steps:
+    restart-pod: 'Then restart the pod'
   examples: ['read /conf/objstore.yml: is a directory', "IsADirectoryError: [Errno 21] Is a directory: '/etc/app/config.yml'"]
 - kind: disk-fails
   pattern: 'mkdir \S+/globalmount: file exists'
   meaning: 'an old mount of this volume is left on the node, and no longer answers'
-  advice: 'On the node, unmount the folder that the message names (umount): the kubelet then mounts it anew. Or drain the node and restart it'
+  advice: 'On the node, unmount the folder that the message names (umount): the kubelet then mounts it anew'
+  steps:
+    drain: 'Or drain the node and restart it'
   risk: 'do not remove the folder or what is in it: while it is mounted, that is the data'
   examples: 'mkdir /var/lib/kubelet/plugins/kubernetes.io/csi/disks.example/4f1a/globalmount: file exists'

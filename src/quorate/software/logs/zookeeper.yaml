@@ -50,12 +50,16 @@ phrases:
 - kind: left-behind
   pattern: 'Refusing session request for client .* as it has seen zxid'
   meaning: 'a client has seen newer data than this member has, so its data was lost or is old'
-  advice: 'Compare the zxid of the members (srvr). If only this one is behind, let it copy the data of the leader. If all are, they started with empty volumes: restart the clients only when it is clear that the old data is not needed'
+  advice: 'Compare the zxid of the members (srvr). If all are behind, they started with empty volumes: look for the old data before any client opens a new session'
+  steps:
+    rebuild: 'If only this one is behind, let it copy the data of the leader'
   examples: 'Refusing session request for client /10.0.0.7:41234 as it has seen zxid 0x2a0000001f our last zxid is 0x0 client must try another server'
 - kind: unfinished
   pattern: 'No snapshot found, but there are log entries'
   meaning: 'after the upgrade to 3.5 or later it wants a snapshot, and the older version had written none yet'
-  advice: 'Set snapshot.trust.empty=true for one start, and take it back when a snapshot is there. If this is no upgrade, a snapshot was lost: then let this member copy the data of the others'
+  advice: 'Set snapshot.trust.empty=true for one start, and take it back when a snapshot is there. If this is no upgrade, a snapshot was lost'
+  steps:
+    rebuild: 'In that case let this member copy the data of the others'
   risk: 'never leave it set: a member that has lost its data would then take part as if it were complete'
   examples: 'java.io.IOException: No snapshot found, but there are log entries. Something is broken!'
 - kind: too-large
@@ -86,3 +90,11 @@ phrases:
   meaning: 'the user that runs ZooKeeper may not write to the volume of its data'
   advice: 'Give the volume to that user (1000 in the official image, 1001 in that of Bitnami): fsGroup in the securityContext of the pod. NFS, SMB and hostPath ignore fsGroup: there change the owner where the files are kept'
   examples: 'FileTxnSnapLog$DatadirException: Unable to create data directory /data/version-2'
+- kind: left-behind
+  pattern: 'Leaders epoch, \w+ is less than accepted epoch'
+  over: 'Getting a (?:diff|snapshot) from|LEADING - LEADER ELECTION TOOK'
+  ahead: true
+  meaning: 'it has a newer epoch than the leader: the others may have formed an ensemble of their own on empty volumes'
+  advice: 'Copy its volume first: it may have the only copy of the newest data. Stop the writes of clients, and compare the zxid of the members (srvr). The ensemble has to be recovered from the newest member, with one other at first'
+  risk: 'after a mere restart the others get only a part of its data'
+  examples: 'java.io.IOException: Leaders epoch, 1 is less than accepted epoch, 2'

@@ -1,0 +1,134 @@
+"""Which members of an application have a copy of its data that counts: by their answers, labels, logs and PVCs."""
+
+from collections.abc import Iterable, Sequence
+
+from quorate.kube import Obj
+from quorate.kube.budgets import is_healthy
+from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.objects import containers_in, labels_of, name_of, namespace_of
+from quorate.kube.regexes import lazy_regex
+from quorate.model.application import Application
+from quorate.model.events import created_at
+from quorate.model.evidence import Evidence
+from quorate.model.logs.messages import LogMessage, messages_of
+from quorate.model.status.group import GroupStatus
+from quorate.model.workload import claims_of
+
+PRIMARY = lazy_regex(r"(?i)^(?:primary|master|leader|writer|rw)$")
+REPLICA = lazy_regex(r"(?i)^(?:replica|slave|standby|secondary|follower|reader|read|ro)$")
+"""Values of the labels by which operators and charts tell the members apart."""
+BAD_COPY = ("corrupt", "left-behind", "not-a-member")
+"""The kinds of log messages by which a member says that its own copy is of no use to others."""
+SPLIT = ("split-brain", "cluster-ids-differ", "partitioned")
+"""The problems of a group in which each side may have writes of its own."""
+CREATED_TOGETHER = MINUTE
+"""PVCs whose ages differ by no more than this are taken to be of one installation."""
+
+
+def primaries_among(pods: Iterable[Obj], group: GroupStatus | None) -> dict[str, bool]:
+    """Return for each pod whose role is known whether it is a primary: by its own answer, or else by its labels."""
+    roles = {}
+    for pod in pods:
+        values = [str(value) for value in labels_of(pod).values()]
+        leads = any(map(PRIMARY.search, values))
+        if leads != any(map(REPLICA.search, values)):
+            roles[name_of(pod)] = leads
+    if group is not None and group.application.rules.has_leader:
+        roles |= {m.name: m.state.leads for m in group.members if m.state and m.state.holds_data}
+    return roles
+
+
+def logged_by(evidence: Evidence, pod: Obj) -> list[LogMessage]:
+    """Return the unresolved problems in the logs of a pod, without what healthy servers log, too."""
+    logs = (messages_of(evidence, pod, container["name"]) for container in containers_in(pod["spec"]))
+    return [message for messages in logs for message in messages if not message.phrase.routine]
+
+
+class Copies:
+    """The copies of the data of one application. Members are given by the names of their pods."""
+
+    def __init__(self, evidence: Evidence, application: Application) -> None:
+        self._evidence = evidence
+        self._application = application
+        self._group = GroupStatus(application, evidence.answers)
+        self._members = {member.name: member for member in self._group.members}
+        self._roles = primaries_among(application.pods.values(), self._group)
+
+    def is_primary(self, name: str) -> bool:
+        """Whether a member is the primary. The label of one that is down counts until another says that it leads."""
+        if self._group.leaders:
+            return any(leader.name == name for leader in self._group.leaders)
+        by_cluster = (*self._application.leaders, self._application.leader)
+        return self._roles.get(name, name in by_cluster)
+
+    def is_ahead(self, name: str) -> bool:
+        """Whether a member has writes that the group lacks, by its log or by its position."""
+        member = self._members.get(name)
+        if member is None or member.in_sync:  # Under load, one that was asked after its leader only seems ahead.
+            return False
+        if member.state and member.state.joined is False and member.leader:
+            own = member.state.position
+            of_leader = member.leader.position
+            if own is not None and of_leader is not None and own > of_leader:
+                return True
+        return any(message.phrase.ahead for message in self._logged(name))
+
+    def sources_for(self, discarded: Sequence[str]) -> list[str]:
+        """Return the members from which these could copy all data again; none unless the evidence shows one."""
+        if not self._group.is_replicated or self._application.rules.replication_factor == 1:
+            return []
+        if any(member.state for member in self._group.members):
+            return self._sources_by_answers(discarded)
+        serving = [name for name in self._members if name not in discarded and self._has_good_copy(name)]
+        if primaries := [name for name in serving if self.is_primary(name)]:
+            return primaries
+        is_enough = 2 * len(serving) >= len(self._members)
+        needs_primary = bool(self._roles) or self._application.has_replicas_to_promote
+        return serving if is_enough and not needs_primary else []
+
+    def may_have_started_empty(self, source: str, replica: str) -> bool:
+        """Whether a member may have lost the data that its replica still has.
+
+        After a failover a newer PVC is ordinary. So it counts only where there is none, or their cluster IDs differ.
+        """
+        ids = {self._cluster_id(source), self._cluster_id(replica)}
+        if len(ids) == 1 and None not in ids:
+            return False
+        has_other_id = any(message.kind == "other-cluster" for message in self._logged(replica))
+        source_since = self._has_volume_since(source)
+        replica_since = self._has_volume_since(replica)
+        newer_by = source_since - replica_since if source_since and replica_since else 0
+        if has_other_id and self._application.has_replicas_to_promote:
+            return newer_by >= -CREATED_TOGETHER  # Its data directory can also have been emptied in place.
+        return newer_by > CREATED_TOGETHER and (has_other_id or self._application.has_replicas_to_promote)
+
+    def _sources_by_answers(self, discarded: Sequence[str]) -> list[str]:
+        group = self._group
+        if not group.writable or any(problem.id in SPLIT for problem in group.problems):
+            return []
+        leaders = group.leaders or [member for member in group.members if member.writable and member.in_sync]
+        return [leader.name for leader in leaders if leader.name not in discarded]
+
+    def _has_good_copy(self, name: str) -> bool:
+        member = self._members[name]
+        if member.pod is None or member.member.arbiter or not is_healthy(member.pod):
+            return False
+        kinds = {message.kind for message in self._logged(name)}
+        # A primary's log may still have what it said as a replica.
+        return "corrupt" not in kinds if self.is_primary(name) else kinds.isdisjoint(BAD_COPY)
+
+    def _logged(self, name: str) -> list[LogMessage]:
+        member = self._members.get(name)
+        return logged_by(self._evidence, member.pod) if member and member.pod else []
+
+    def _cluster_id(self, name: str) -> str | None:
+        member = self._members.get(name)
+        return member.state.cluster or None if member and member.state else None
+
+    def _has_volume_since(self, name: str) -> Instant | None:
+        member = self._members.get(name)
+        if member is None or member.pod is None:
+            return None
+        namespace = namespace_of(member.pod)
+        claims = (self._evidence.get("persistentvolumeclaims", namespace, claim) for claim in claims_of(member.pod))
+        return min(filter(None, (created_at(claim) for claim in claims if claim)), default=None)

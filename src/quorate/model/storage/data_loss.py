@@ -1,0 +1,155 @@
+"""The gate's rules for data: no action discards that of a primary, of a member that is ahead, or the only copy."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+
+from quorate.kube import Obj
+from quorate.kube.budgets import is_healthy
+from quorate.kube.objects import name_of, namespace_of, status_of
+from quorate.kube.pod import is_terminating, node_of
+from quorate.model.application import Application, Decision
+from quorate.model.discovery import application_of
+from quorate.model.disruption import Disruption, disruptions_in
+from quorate.model.evidence import Evidence
+from quorate.model.fix import Action, Delete, Manual, ObjectRef, Patch, value_at
+from quorate.model.storage.copies import Copies, logged_by
+from quorate.model.wording import join_words
+from quorate.model.workload import claims_of
+
+NO_OTHER_COPY = Decision(
+    False, "no other member is known to have all of the data", "Copy the volume, and find such a member, or a backup"
+)
+COMPARE_FIRST = "Copy its volume first, and let the owner of the data decide which copy counts"
+
+
+def decisions(evidence: Evidence, actions: Sequence[Action]) -> Iterator[Decision]:
+    """Yield a refusal for each way in which the actions may lose data, and a yes with a reason for each warning."""
+    for action in actions:
+        yield from _deleted_with_statefulset(evidence, action)
+    wiped: dict[Application | None, list[str]] = defaultdict(list)
+    for action in actions:
+        for pod in _wiped_pods(evidence, action):
+            wiped[_application_of_pod(evidence, pod)].append(pod.name)
+    for application, names in wiped.items():
+        yield _may_wipe(Copies(evidence, application), names) if application else NO_OTHER_COPY
+    for disruption in disruptions_in(evidence, actions):
+        for stopped in disruption.pods:
+            yield from _released_claims(evidence, stopped)
+            if not _is_scale_down(disruption):  # To stop a member is the way to keep its data as it is.
+                yield _may_restart(evidence, stopped)
+
+
+def _deleted_object(evidence: Evidence, action: Action) -> Obj | None:
+    if isinstance(action, Delete) or (isinstance(action, Patch) and action.recreate):
+        return evidence.get(action.ref.resource, action.ref.namespace, action.ref.name)
+    return None
+
+
+def _deleted_with_statefulset(evidence: Evidence, action: Action) -> Iterator[Decision]:
+    obj = _deleted_object(evidence, action)
+    if obj is None or not obj["spec"].get("volumeClaimTemplates"):
+        return
+    if value_at(obj, ("spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted")) != "Delete":
+        return
+    reason = (
+        f"deleting {ObjectRef.of(obj).argument} deletes its PVCs "
+        "(persistentVolumeClaimRetentionPolicy.whenDeleted is Delete)"
+    )
+    match action:
+        case Delete(orphan=True) | Patch(recreate="orphan"):
+            yield Decision(True, f"without --cascade=orphan, {reason}")
+        case _:
+            yield Decision(False, reason, "Set whenDeleted to Retain first")
+
+
+def _wiped_pods(evidence: Evidence, action: Action) -> list[ObjectRef]:
+    """Return the pods whose data an action discards, also those of a StatefulSet that do not exist just now."""
+    if isinstance(action, Manual) and action.wipes and action.ref is not None:
+        return [action.ref]
+    claim = _deleted_claim(evidence, action)
+    if claim is None or status_of(claim).get("phase") in ("Pending", "Lost"):
+        return []
+    ref = ObjectRef.of(claim)
+    users = {name_of(pod) for pod in evidence.list("pods", ref.namespace) if ref.name in claims_of(pod)}
+    for owner in evidence.list("statefulsets.apps", ref.namespace):
+        if application := application_of(evidence, owner):
+            for template in owner["spec"].get("volumeClaimTemplates") or ():
+                users.update(m.name for m in application.members if ref.name == f"{name_of(template)}-{m.name}")
+    return [ObjectRef("Pod", ref.namespace, name) for name in sorted(users)]
+
+
+def _deleted_claim(evidence: Evidence, action: Action) -> Obj | None:
+    """Return the PVC that an action deletes, or whose PersistentVolume it deletes."""
+    obj = _deleted_object(evidence, action)
+    if obj is None or obj["kind"] == "PersistentVolumeClaim":
+        return obj
+    bound = obj["spec"].get("claimRef") or {}
+    claim = evidence.get("persistentvolumeclaims", bound.get("namespace", ""), bound.get("name", ""))
+    return claim if claim and claim["spec"].get("volumeName") == name_of(obj) else None
+
+
+def _application_of_pod(evidence: Evidence, pod: ObjectRef) -> Application | None:
+    owner = pod.name.rpartition("-")[0]
+    obj = evidence.get("pods", pod.namespace, pod.name) or evidence.get("statefulsets.apps", pod.namespace, owner)
+    return application_of(evidence, obj) if obj else None
+
+
+def _may_wipe(copies: Copies, names: Sequence[str]) -> Decision:
+    for name in names:
+        if copies.is_ahead(name):
+            return Decision(
+                False, f"{name} is ahead of the group, and may have the only copy of some writes", COMPARE_FIRST
+            )
+    sources = copies.sources_for(names)
+    for name in names:
+        if copies.is_primary(name):
+            instead = "Copy its volume, and find a replica that has all of the data to take over, or a backup"
+            return Decision(False, f"{name} is the primary", instead)
+        if sources and all(copies.may_have_started_empty(source, name) for source in sources):
+            reason = f"{join_words(sources)} may have started empty (see the ages of the PVCs), so {name} may have the only copy"
+            return Decision(False, reason, COMPARE_FIRST)
+    return Decision(True) if sources else NO_OTHER_COPY
+
+
+def _released_claims(evidence: Evidence, pod: Obj) -> Iterator[Decision]:
+    """A deleted PVC stays only while a scheduled pod uses it, so the end of that pod discards the data."""
+    for name in claims_of(pod) if node_of(pod) else ():
+        claim = evidence.get("persistentvolumeclaims", namespace_of(pod), name)
+        if claim is None or not is_terminating(claim):
+            continue
+        volume = evidence.get("persistentvolumes", "", claim["spec"].get("volumeName") or "")
+        if value_at(volume, ("spec", "persistentVolumeReclaimPolicy")) == "Retain":
+            continue
+        application = application_of(evidence, pod)
+        if application is None or not _may_wipe(Copies(evidence, application), [name_of(pod)]):
+            reason = f"PVC {name} is being deleted, and its data goes as soon as {name_of(pod)} ends"
+            yield Decision(False, reason, "Set the reclaim policy of its volume to Retain first")
+
+
+def _is_scale_down(disruption: Disruption) -> bool:
+    action = disruption.action
+    return isinstance(action, Patch) and value_at(action.body, ("spec", "replicas")) is not None
+
+
+def _may_restart(evidence: Evidence, pod: Obj) -> Decision:
+    """A failing pod takes nothing from the quorum, but its restart can still cost writes."""
+    application = None if is_healthy(pod) else application_of(evidence, pod)
+    if application is None or not application.holds_data:
+        return Decision(True)
+    name = name_of(pod)
+    if application.is_single:
+        has_empty_dir = any("emptyDir" in volume for volume in pod["spec"].get("volumes") or ())
+        if has_empty_dir and not application.has_volumes:
+            return Decision(True, f"{name} has no PVC: the data in its emptyDir goes with the pod")
+        return Decision(True)
+    copies = Copies(evidence, application)
+    if copies.is_ahead(name):
+        return Decision(
+            False, f"{name} is ahead of the group, and its next start can overwrite the newest data", COMPARE_FIRST
+        )
+    is_full = any(message.kind == "disk-full" for message in logged_by(evidence, pod))
+    if is_full and application.has_failover and copies.is_primary(name):
+        # Seen with CloudNativePG 1.30.0: it waits for a primary whose volume is full, but not for a deleted one.
+        reason = f"{name} is the primary and has run out of space: a failover would lose the writes that only it has"
+        return Decision(False, reason, "Give it space, and let it start by itself")
+    return Decision(True)

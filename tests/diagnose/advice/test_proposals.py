@@ -1,0 +1,98 @@
+"""A disruptive sentence is printed with its actions, or replaced by the reason and what to do instead."""
+
+from pathlib import Path
+from typing import get_args
+
+import pytest
+from tests.diagnose.databases import ETCD, GALERA, PATRONI, STREAMING, Database
+from tests.diagnose.small_cluster import EARLIER, runs
+from tests.disruptive_prose import instructions_in
+
+from quorate.diagnose.advice.following import advised
+from quorate.diagnose.case import Case
+from quorate.diagnose.hypothesis import Hypothesis, Strength
+from quorate.model.fix import Fix, ObjectRef, ProposedStep, restart
+from quorate.model.kubectl import shell_lines
+from quorate.software.log_phrases import built_in
+from quorate.software.operations import Operation
+
+DB = ObjectRef("StatefulSet", "shop", "db")
+
+
+def example(words: str) -> str:
+    return next(line for phrase in built_in() for line in phrase.examples if words in line)
+
+
+def advice_of(database: Database, folder: Path, target: str = "sts/db") -> Fix:
+    found = database.first(folder, target)
+    assert found is not None
+    return found.advice
+
+
+def printed(database: Database, advice: Fix) -> Fix:
+    evidence = database.evidence()
+    case = Case(evidence, evidence.list("statefulsets.apps")[0])
+    return advised(case, Hypothesis("any", "", "", Strength.PROOF, (), advice=advice)).advice
+
+
+@pytest.mark.parametrize("target", ["sts/db", "pod/db-0"])
+@pytest.mark.parametrize("policy", ["Delete", "Retain"])
+def test_a_server_is_stopped_only_if_its_volume_stays(policy: str, target: str, tmp_path: Path) -> None:
+    database = Database(runs("redis:7.2"), 1, persistentVolumeClaimRetentionPolicy={"whenScaled": policy})
+    database.crash(database.pods[0], example("Bad file format reading the append only file"))
+    title = advice_of(database, tmp_path, target).title
+    assert "redis-check-aof" in title
+    assert ("Scale it to 0" in title) == (policy == "Retain")
+    assert ("Set whenScaled to Retain first" in title) == (policy == "Delete")
+
+
+@pytest.mark.parametrize(
+    ("spec", "words"),
+    [(GALERA, "Reversing history"), (PATRONI, "find previous WAL record"), (runs("zookeeper:3.9"), "Leaders epoch")],
+)
+@pytest.mark.parametrize("policy", ["Parallel", "OrderedReady"])
+def test_the_volume_of_a_member_that_is_ahead_is_copied(spec: dict, words: str, policy: str, tmp_path: Path) -> None:
+    database = Database(spec, podManagementPolicy=policy)
+    database.crash(database.pods[0], example(words))
+    advice = advice_of(database, tmp_path)
+    assert "copy its volume" in advice.title.lower()
+    assert not advice.actions and not instructions_in(advice.title)
+
+
+def test_what_a_primary_logged_as_a_replica_is_history(tmp_path: Path) -> None:
+    database = Database(PATRONI, primary=1)
+    database.logs["db-1", "main"] = f"{example('WAL stream: ERROR:  requested WAL segment')}\n" * 3
+    assert database.first(tmp_path, "sts/db") is None
+
+
+@pytest.mark.parametrize("new", [0, 1])
+def test_a_replica_is_not_rebuilt_from_an_empty_primary(new: int, tmp_path: Path) -> None:
+    database = Database(STREAMING, primary=0)
+    database.claims[f"data-db-{new}"]["metadata"]["creationTimestamp"] = EARLIER
+    database.crash(database.pods[1], example("system identifier differs"))
+    title = advice_of(database, tmp_path).title
+    assert ("db-0 may have started empty" in title) == (new == 0)
+    assert ("Build the others again" in title) == (new == 1)
+
+
+@pytest.mark.parametrize("operation", sorted(set(get_args(Operation)) - {"orphan"}))
+def test_no_operation_takes_down_a_member_that_the_quorum_needs(operation: Operation) -> None:
+    database = Database(ETCD, podManagementPolicy="Parallel")
+    database.crash(database.pods[0])
+    advice = printed(database, Fix("Look", proposals=(ProposedStep(operation, "Go ahead", DB, ("db-1",)),)))
+    assert "Go ahead" not in advice.title and not shell_lines(advice.steps)
+
+
+def test_a_crashed_pod_may_be_restarted() -> None:
+    database = Database(ETCD)
+    database.crash(database.pods[0])
+    advice = printed(database, Fix("Look", proposals=(ProposedStep("restart-pod", "Go ahead"),)))
+    assert advice.title == "Look. Go ahead"
+    assert shell_lines(advice.steps) == ("kubectl delete pod db-0 -n shop",)
+
+
+@pytest.mark.parametrize(("replicas", "program"), [(1, "kubectl"), (3, "quorate")])
+def test_a_replicated_group_is_restarted_by_a_guarded_rollout(replicas: int, program: str) -> None:
+    for advice in (Fix("Look", (restart(DB),)), Fix("Look", proposals=(ProposedStep("restart", "Go ahead"),))):
+        steps = printed(Database(ETCD, replicas), advice).steps
+        assert shell_lines(steps) == (f"{program} rollout restart statefulset/db -n shop",)

@@ -1,0 +1,101 @@
+"""The gate refuses to discard the data of a primary, of a member that is ahead, and the only copy."""
+
+import pytest
+from tests.diagnose.databases import ETCD, GALERA, PATRONI, STREAMING, Database
+from tests.diagnose.small_cluster import EARLIER, runs
+
+from quorate.model.fix import Delete, Manual, ObjectRef
+from quorate.model.gate import gate
+from quorate.model.status.answers import Answer
+from quorate.software.log_phrases import built_in
+from quorate.software.queries import MemberState
+
+
+def deletion(ordinal: int) -> Delete:
+    return Delete(ObjectRef("PersistentVolumeClaim", "shop", f"data-db-{ordinal}"))
+
+
+def pod(ordinal: int) -> ObjectRef:
+    return ObjectRef("Pod", "shop", f"db-{ordinal}")
+
+
+def test_the_volume_of_a_replica_may_go_but_not_that_of_the_primary() -> None:
+    evidence = Database(PATRONI, primary=1).evidence()
+    assert gate(evidence, [deletion(0)])
+    for action in (
+        deletion(1),
+        Manual(ref=pod(1), wipes=True),
+        Delete(ObjectRef("PersistentVolume", "", "pv-data-db-1")),
+    ):
+        decision = gate(evidence, [action])
+        assert not decision and decision.reason == "db-1 is the primary" and decision.remediation
+
+
+@pytest.mark.parametrize("replicas", [1, 3])
+def test_servers_that_do_not_replicate_each_have_the_only_copy(replicas: int) -> None:
+    database = Database(runs("postgres:17"), replicas)
+    assert not gate(database.evidence(), [deletion(0)])
+    database.objects.remove(database.pods[0])
+    assert not gate(database.evidence(), [deletion(0)])
+    database.claims["data-db-0"]["status"]["phase"] = "Pending"
+    assert gate(database.evidence(), [deletion(0)])
+
+
+def test_deletions_count_together() -> None:
+    evidence = Database(ETCD).evidence()
+    assert gate(evidence, [deletion(0)])
+    assert not gate(evidence, [deletion(0), deletion(1)])
+
+
+@pytest.mark.parametrize("line", [phrase.examples[0] for phrase in built_in() if phrase.ahead])
+def test_a_member_that_is_ahead_keeps_its_pod_and_its_volume(line: str) -> None:
+    database = Database(GALERA)
+    database.crash(database.pods[0], "Aborting")
+    assert gate(database.evidence(), [deletion(0), Delete(pod(0))])
+    database.crash(database.pods[0], f"{line}\nAborting")
+    for action in (deletion(0), Delete(pod(0))):
+        decision = gate(database.evidence(), [action])
+        assert not decision and "db-0 is ahead" in decision.reason
+
+
+@pytest.mark.parametrize(("position", "joined", "allowed"), [(90, False, True), (110, False, False), (110, True, True)])
+def test_a_position_beyond_the_leader_counts_for_a_member_that_is_cut_off(
+    position: int, joined: bool, allowed: bool
+) -> None:
+    leader = MemberState(role="primary", leads=True, writable=True, joined=True, position=100)
+    replica = MemberState(role="replica", writable=False, joined=joined, position=position)
+    answers = {("shop", "db-0"): [Answer(state=leader)], ("shop", "db-1"): [Answer(state=replica)]}
+    assert gate(Database(PATRONI, 2).evidence(answers=answers), [deletion(1)]).allowed == allowed
+
+
+def test_a_primary_on_a_newer_volume_is_no_source_unless_a_failover_explains_it() -> None:
+    for spec, allowed in ((STREAMING, False), (PATRONI, True)):
+        database = Database(spec, primary=0)
+        assert gate(database.evidence(), [deletion(1)])
+        database.claims["data-db-0"]["metadata"]["creationTimestamp"] = EARLIER
+        assert gate(database.evidence(), [deletion(1)]).allowed == allowed
+
+
+def test_a_primary_without_space_is_not_failed_over() -> None:
+    database = Database(PATRONI, primary=0)
+    for member in database.pods[:2]:
+        database.crash(member, "Detected low-disk space condition, avoid starting the instance")
+    assert not gate(database.evidence(), [Delete(pod(0))])
+    assert gate(database.evidence(), [Delete(pod(1))])
+
+
+@pytest.mark.parametrize("policy", ["Delete", "Retain"])
+def test_a_statefulset_does_not_take_its_volumes_with_it(policy: str) -> None:
+    evidence = Database(ETCD, 1, persistentVolumeClaimRetentionPolicy={"whenDeleted": policy}).evidence()
+    ref = ObjectRef("StatefulSet", "shop", "db")
+    assert gate(evidence, [Delete(ref)]).allowed == (policy == "Retain")
+    assert gate(evidence, [Delete(ref, orphan=True)])
+
+
+def test_a_pod_stays_while_it_keeps_the_only_copy_from_being_deleted() -> None:
+    database = Database(ETCD, 1)
+    database.claims["data-db-0"]["metadata"]["deletionTimestamp"] = EARLIER
+    assert not gate(database.evidence(), [Delete(pod(0))])
+    (volume,) = [obj for obj in database.objects if obj["kind"] == "PersistentVolume"]
+    volume["spec"]["persistentVolumeReclaimPolicy"] = "Retain"
+    assert gate(database.evidence(), [Delete(pod(0))])
