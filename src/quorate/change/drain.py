@@ -62,12 +62,14 @@ from quorate.model.evidence import Evidence
 from quorate.model.fix import Delete, Evict, ObjectRef
 from quorate.model.gate import outage_without
 from quorate.model.redaction import sanitize
+from quorate.model.status.unfinished import DRAIN_RECORD
 from quorate.model.storage.directories import Mount, mounts_of
 from quorate.model.wording import join_words
 from quorate.sources.cluster.writer import ClusterWriter
 from quorate.sources.members import Members
 
-KIND, RECORD = "drain", "quorate.dev/drain"
+KIND = "drain"
+RECORD = DRAIN_RECORD
 MIRROR = "kubernetes.io/config.mirror"
 TIMEOUT: Duration = 10 * MINUTE
 """How long a drain without --timeout waits while nothing moves."""

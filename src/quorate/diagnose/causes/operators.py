@@ -310,8 +310,9 @@ def change_unfinished(case: Case) -> Hypothesis | None:
     target = change.target
     advice = change.fix
     sentence = change.text + (f", begun {case.age(change.since)} ago" if change.since is not None else "")
-    if case.unhealthy_pods and change.kind == "rollout" and change.abort:
-        advice = Fix(f"If it no longer runs, resume it ({change.resume}) or abort it", (change.abort,))
+    if case.unhealthy_pods and change.abort:  # Below another cause, only the title is shown.
+        step = change.abort if change.kind == "rollout" else change.resume
+        advice = Fix(f"If it no longer runs, resume it ({change.resume}) or abort it ({change.abort})", (step,))
     if change.kind == "rollout" and case.strategy == "OnDelete" and case.outdated:
         pause = command("quorate", "rollout", "pause", target.argument, n=case.namespace)
         advice = replace(advice, risk=f"until then lost members come back with the new template; to end that: {pause}")

@@ -24,6 +24,7 @@ from quorate.kube.pod import phase
 from quorate.kube.taints import OUT_OF_SERVICE
 from quorate.model.fix import Create, Delete, ObjectRef, Patch
 from quorate.model.redaction import sanitize
+from quorate.model.status.unfinished import JOURNAL
 from quorate.rehearse.live import probe
 from quorate.rehearse.live.faults import ENDINGS, Faults
 from quorate.rehearse.live.result import LiveError
@@ -32,7 +33,7 @@ from quorate.sources.cluster.writer import ClusterWriter
 from quorate.sources.members import Send
 from quorate.system.signals import signals_postponed
 
-NAME = "quorate-rehearsal"
+NAME = JOURNAL
 RENEWAL: Duration = 3 * SECOND
 PATIENCE: Duration = 60 * SECOND
 """For so long `restore` tries again while the API server does not answer."""
