@@ -191,7 +191,7 @@ def planned(world: World, folder: Path, capsys: pytest.CaptureFixture[str], *wor
     return report
 
 
-@pytest.mark.parametrize("point", [7, 12, 14, 18])
+@pytest.mark.parametrize("point", [11, 16, 19, 24])
 def test_the_command_plans_from_where_it_was_killed(
     killed: list[bytes], point: int, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -204,7 +204,7 @@ def test_the_command_plans_from_where_it_was_killed(
 
 
 def test_an_interruption_names_the_pods_that_stay_stopped(killed: list[bytes]) -> None:
-    assert hold(Writer(world := world_from_bytes(killed[12])), view(world), adopt.MACHINE).endswith("abort: db-0, db-1")
+    assert hold(Writer(world := world_from_bytes(killed[16])), view(world), adopt.MACHINE).endswith("abort: db-0, db-1")
 
 
 @pytest.mark.parametrize(("old", "option", "warns"), [(OLD, "old-db", True), (named(NAME, "store"), "store-db", False)])
