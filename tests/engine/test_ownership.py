@@ -91,7 +91,7 @@ def installed(spec: Obj, installer: str = "apply", *, was_renamed: bool = False)
 
 
 @dataclass
-class Asked:
+class Requested:
     """A change, and the spec that it should leave."""
 
     machine: Machine
@@ -99,29 +99,29 @@ class Asked:
     spec: Obj
 
 
-def ask_for(kind: str, world: World) -> Asked:
+def ask_for(kind: str, world: World) -> Requested:
     spec = deepcopy(view(world).obj["spec"])
     claim = spec["volumeClaimTemplates"][0]["spec"]
     plan = Plan(dwell=0, leader=max(view(world).members.values()))
     if kind == "rollout":
         server_of(spec).update(image=NEW, env=[{"name": "MODE", "value": "new"}])
-        return Asked(rollout.MACHINE, partial(rollout.begin, template=spec["template"], plan=plan), spec)
+        return Requested(rollout.MACHINE, partial(rollout.begin, template=spec["template"], plan=plan), spec)
     if kind in ("restart", "applied"):
         begin = partial(rollout.begin_applied, old=spec["template"], plan=plan, restart=kind == "restart")
-        return Asked(rollout.MACHINE, begin, spec)
+        return Requested(rollout.MACHINE, begin, spec)
     if kind == "resize":
         claim["resources"]["requests"]["storage"] = "2Gi"
-        return Asked(resize.MACHINE, partial(resize.begin, sizes={"data": "2Gi"}, fields={}), spec)
+        return Requested(resize.MACHINE, partial(resize.begin, sizes={"data": "2Gi"}, fields={}), spec)
     if kind == "move":
         claim["storageClassName"] = "topology-aware"
         move = asdict(Move({"data": "topology-aware"}, {}))
         fields = {"data.storageClassName": "topology-aware"}
-        return Asked(resize.MACHINE, partial(resize.begin, sizes={}, fields=fields, move=move), spec)
+        return Requested(resize.MACHINE, partial(resize.begin, sizes={}, fields=fields, move=move), spec)
     if kind == "scale":
         size = spec["replicas"]
         spec["replicas"] = 2 if size == 3 else 3
-        return Asked(scale.MACHINE, partial(scale.begin, change=scale.Change(size, spec["replicas"], size)), spec)
-    return Asked(adopt.MACHINE, adopt.prepare(view(world), Writer(world), ["former"])[0], spec)
+        return Requested(scale.MACHINE, partial(scale.begin, change=scale.Change(size, spec["replicas"], size)), spec)
+    return Requested(adopt.MACHINE, adopt.prepare(view(world), Writer(world), ["former"])[0], spec)
 
 
 def owners(obj: Obj) -> dict[tuple[str, str], Obj]:
@@ -150,21 +150,21 @@ def test_a_change_leaves_nothing_behind(
         world.client(manager="helm").patch(STATEFULSETS, NAMESPACE, NAME, relabelled)
         world.run_for(3 * MINUTE)
     before = view(world)
-    asked = ask_for(kind, world)
+    requested = ask_for(kind, world)
     members = simulated_members(world)
 
     def run(begin: Begin | None, writer: Writer) -> None:
         groups = GroupReader(writer, members) if kind == "scale" else None
-        result = begin_and_run(writer, view(world), begin, asked.machine, lambda _: None, groups=groups)
+        result = begin_and_run(writer, view(world), begin, requested.machine, lambda _: None, groups=groups)
         assert isinstance(result, Done), result
 
     with suppress(KilledError):
-        run(asked.begin, MortalWriter(world, 1 + WRITES[kind] * killed_at_percent // 100))
-    expected = [asked.spec]
+        run(requested.begin, MortalWriter(world, 1 + WRITES[kind] * killed_at_percent // 100))
+    expected = [requested.spec]
     if view(world).record is not None:
-        run(asked.machine.abort if aborts else None, Writer(world))
+        run(requested.machine.abort if aborts else None, Writer(world))
         if aborts:  # An abort of a scaling keeps the members that it has.
-            expected = [before.obj["spec"], asked.spec] if kind == "scale" else [before.obj["spec"]]
+            expected = [before.obj["spec"], requested.spec] if kind == "scale" else [before.obj["spec"]]
 
     after = view(world)
     assert after.record is None
