@@ -13,7 +13,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import reduce
 from itertools import pairwise
 from operator import getitem
@@ -30,6 +30,7 @@ from quorate.kube.pod import is_ready
 
 VALUES = Path(__file__).with_name("public_charts")
 QUORATE = (sys.executable, "-m", "quorate")
+ON_DELETE = '{"spec": {"updateStrategy": {"type": "OnDelete", "rollingUpdate": null}}}'
 NEW_SIZE = "20Gi"
 OUR_STEPS = ("status", "rollout restart", "resize", "drain")
 UPGRADES = {"helm upgrade 1": "-r1", "helm upgrade 2": "-r2"}
@@ -40,19 +41,28 @@ UPGRADES = {"helm upgrade 1": "-r1", "helm upgrade 2": "-r2"}
 class Chart:
     """A chart, with the names of its objects in the release `db`, and the keys of its values."""
 
+    folder: str
     statefulset: str
     client: str
     service: str
     size_key: str
     tag_key: str = "image.tag"
     secret: str | None = None
+    on_delete: bool = False
+    """Whether its strategy is patched to OnDelete after the installation, and `quorate rollout` follows each upgrade."""
+    known_loss: str | None = None
+    """Why Kubernetes' own rolling update of it can lose writes."""
 
 
+VALKEY = Chart("valkey", "db-valkey", "redis", "db-valkey-sentinel", "persistence.size", secret="db-valkey")
 CHARTS = {
-    "redis-ha": Chart("db-redis-ha-server", "redis", "db-redis-ha", "persistentVolume.size"),
-    "nats": Chart("db-nats", "nats", "db-nats", "config.jetstream.fileStore.pvc.size", tag_key="container.image.tag"),
-    "etcd": Chart("db-etcd", "etcd", "db-etcd", "storage.requestedSize"),
-    "valkey": Chart("db-valkey", "redis", "db-valkey-sentinel", "persistence.size", secret="db-valkey"),
+    "redis-ha": Chart("redis-ha", "db-redis-ha-server", "redis", "db-redis-ha", "persistentVolume.size"),
+    "nats": Chart(
+        "nats", "db-nats", "nats", "db-nats", "config.jetstream.fileStore.pvc.size", tag_key="container.image.tag"
+    ),
+    "etcd": Chart("etcd", "db-etcd", "etcd", "db-etcd", "storage.requestedSize"),
+    "valkey": replace(VALKEY, known_loss="its pods are Ready before the Sentinels can resolve their names"),
+    "on-delete": replace(VALKEY, on_delete=True),
 }
 pytestmark = [pytest.mark.lab, pytest.mark.parametrize("name", CHARTS)]
 
@@ -124,15 +134,15 @@ def writer_manifest(chart: Chart) -> str:
 class Release:
     """A chart in a namespace of its own, and its steps so far. A failed step is recorded, and the next one runs."""
 
-    def __init__(self, cluster: Cluster, folder: Path, stack: ExitStack) -> None:
-        self.name = folder.name
+    def __init__(self, cluster: Cluster, name: str, root: Path, stack: ExitStack) -> None:
+        self.name = name
         self.chart = CHARTS[self.name]
         self.cluster = cluster
         self.stack = stack
         self.namespace = stack.enter_context(cluster.namespace(self.name))
         self.system = System(cluster, self.namespace, self.name, self.chart.statefulset)
-        self.values = VALUES / f"{self.name}.yaml"
-        self.helm_arguments = ("db", folder, "-n", self.namespace, "-f", self.values)
+        self.values = VALUES / f"{self.chart.folder}.yaml"
+        self.helm_arguments = ("db", root / self.chart.folder, "-n", self.namespace, "-f", self.values)
         self.steps: dict[str, Step] = {}
         self.writes = Writes()
 
@@ -165,6 +175,8 @@ class Release:
         rendered = subprocess.check_output(["helm", "template", *self.helm_arguments, "--skip-tests"], text=True)
         self.cluster.need_images(rendered)
         installed = self.helm("install")
+        if self.chart.on_delete:
+            self.system.kubectl("patch", "statefulset", self.chart.statefulset, "-p", ON_DELETE)
         self.cluster.apply(self.namespace, writer_manifest(self.chart))
         self.cluster.wait_for_rollout(self.namespace, "ds/writer")
         self.writer = self.stack.enter_context(client(self.cluster, self.namespace, "ds/writer", self.chart.client))
@@ -177,7 +189,10 @@ class Release:
         tag = reduce(getitem, self.chart.tag_key.split("."), yaml.safe_load(self.values.read_text()))
         for title, suffix in UPGRADES.items():
             values = f"{self.chart.tag_key}={tag}{suffix},{self.chart.size_key}={NEW_SIZE}"
-            self.record(title, self.helm("upgrade", "--set", values))
+            exits = [self.helm("upgrade", "--set", values)]
+            if self.chart.on_delete:
+                exits.append(self.quorate("rollout", "--yes"))
+            self.record(title, *exits)
 
 
 def side_by_side(action: Callable[[Release], None], releases: Iterable[Release]) -> None:
@@ -211,9 +226,9 @@ def results(cluster: Cluster, request: pytest.FixtureRequest) -> Iterator[dict[s
     if not root:
         pytest.skip("QUORATE_PUBLIC_CHARTS does not name a folder with the charts")
     selected = {item.callspec.params["name"] for item in request.session.items if item.path == request.path}
-    folders = [Path(root, name) for name in CHARTS if name in selected]
+    names = [name for name, chart in CHARTS.items() if name in selected and Path(root, chart.folder).is_dir()]
     with ExitStack() as stack:
-        releases = [Release(cluster, folder, stack) for folder in folders if folder.is_dir()]
+        releases = [Release(cluster, name, Path(root), stack) for name in names]
         side_by_side(Release.install_and_change, releases)
         exits = drain_leaders(cluster, releases)
         side_by_side(lambda release: release.record("drain", *exits), releases)
@@ -228,7 +243,7 @@ def results(cluster: Cluster, request: pytest.FixtureRequest) -> Iterator[dict[s
 @pytest.fixture
 def steps(results: dict[str, dict[str, Step]], name: str) -> dict[str, Step]:
     if name not in results:
-        pytest.skip(f"QUORATE_PUBLIC_CHARTS has no folder {name}")
+        pytest.skip(f"QUORATE_PUBLIC_CHARTS has no folder {CHARTS[name].folder}")
     return results[name]
 
 
@@ -276,5 +291,8 @@ def test_both_upgrades_reach_every_pod(steps: dict[str, Step]) -> None:
         assert [is_ready(pod) for pod in updated] == [True] * 3, title
 
 
-def test_the_upgrades_lose_no_write(steps: dict[str, Step]) -> None:
-    assert {title: steps[title].lost for title in UPGRADES} == dict.fromkeys(UPGRADES, 0)
+def test_the_upgrades_lose_no_write(steps: dict[str, Step], name: str) -> None:
+    lost = sum(steps[title].lost for title in UPGRADES)
+    if lost and CHARTS[name].known_loss:
+        pytest.xfail(f"the chart's own rolling update lost {lost} writes: {CHARTS[name].known_loss}")
+    assert not lost
