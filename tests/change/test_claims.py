@@ -19,7 +19,7 @@ from quorate.change.claims import (
     snapshot_class,
 )
 from quorate.engine import record
-from quorate.engine.runner import run, send
+from quorate.engine.runner import run_steps, send
 from quorate.engine.steps import Done, RefusedError, Stop
 from quorate.kube.claims import PROVISIONED_BY
 from quorate.kube.clock import HOUR, MINUTE
@@ -408,7 +408,8 @@ def released(settled: bytes) -> tuple[bytes, str]:
 def delete_volume(world: World, name: str) -> tuple[Done | Stop, list[str]]:
     steps: list[str] = []
     decide = partial(decide_volume, world.client().get(VOLUMES, "", name))
-    result = run(decide, MortalWriter(world), "", name, lambda event: steps.append(event.text), read=read_volume)
+    writer = MortalWriter(world)
+    result = run_steps(decide, lambda: read_volume(writer, name), writer, lambda event: steps.append(event.text))
     return result, steps
 
 

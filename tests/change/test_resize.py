@@ -299,7 +299,7 @@ def test_a_set_that_somebody_deletes_stays_deleted(settled: bytes) -> None:
 def test_a_write_that_was_not_planned_is_not_sent(settled: bytes) -> None:
     world = world_of(settled)
     send(world, LARGER)
-    result = run(resize.decide, Writer(world), NAMESPACE, NAME, lambda _: None, planned={"expand PVC data-db-2 to 2Gi"})
+    result = run(resize.decide, Writer(world), NAMESPACE, NAME, lambda _: None, planned={resize.decide(view(world)).id})
     assert isinstance(result, Stop)
     assert "not in the plan: expand PVC data-db-1 to 2Gi" in result.reason
 

@@ -19,7 +19,7 @@ from tests.cluster.systems import System
 from tests.cluster.test_rollout import HEALTHY
 from tests.cluster.writes import Writes, writing
 
-from quorate.engine.gate import DNS_SECONDS
+from quorate.engine.restarts import DNS_SECONDS
 
 pytestmark = pytest.mark.lab
 CLIENTS, DRAINED = "node4", ("node1", "node2", "node3")

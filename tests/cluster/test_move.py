@@ -19,7 +19,7 @@ from tests.cluster.databases import MANIFESTS, SLOW_RSYNC, Database, filled
 
 from quorate.change.copy_jobs import PURPOSE
 from quorate.change.rebind import is_held
-from quorate.engine.gate import DNS_SECONDS
+from quorate.engine.restarts import DNS_SECONDS
 from quorate.kube.names import ZONE
 from quorate.kube.objects import name_of
 

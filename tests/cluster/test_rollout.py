@@ -15,7 +15,7 @@ from tests.cluster.cluster import WORKLOADS, Cluster
 from tests.cluster.systems import System
 from tests.cluster.writes import writing
 
-from quorate.engine.gate import DNS_SECONDS
+from quorate.engine.restarts import DNS_SECONDS
 from quorate.engine.switchover import LiveGroup, section_of, switch_over
 from quorate.model.status.calls import requests_for
 from quorate.sources.cluster.writer import live_writer

@@ -68,7 +68,7 @@ def test_a_statefulset_without_replicas_is_not_queried() -> None:
 
 
 @pytest.mark.parametrize(
-    ("false", "way_on"),
+    ("false", "remediation"),
     [
         (reports(can_lose=0), "add --ignore-problem no-failure-tolerance$"),
         (reports(can_lose=0, symptoms={"no-failover": ""}), "no-failover --ignore-problem no-failure-tolerance$"),
@@ -76,9 +76,9 @@ def test_a_statefulset_without_replicas_is_not_queried() -> None:
     ],
     ids=range(3),
 )
-def test_a_refusal_names_the_option_that_gives_up_least(false: Any, way_on: str) -> None:
+def test_a_refusal_names_the_option_that_gives_up_least(false: Any, remediation: str) -> None:
     group = Group(false={"db-1": false})
-    with pytest.raises(RefusedError, match=way_on):
+    with pytest.raises(RefusedError, match=remediation):
         check_group(view(group.world), group.read())
 
 

@@ -5,8 +5,8 @@ from dataclasses import replace
 import pytest
 from tests.recorded_members import RECORDINGS, load, replay
 
-from quorate.engine import gate as restarts
 from quorate.engine.group_view import GroupView
+from quorate.engine.restarts import Restarts
 from quorate.engine.view import SetView
 from quorate.kube.pod import is_ready
 from quorate.model.fix import Delete, ObjectRef
@@ -23,14 +23,14 @@ def test_all_commands_agree_on_a_recording(name: str) -> None:
     status = GroupStatus(application, evidence.answers)
     view = SetView(application.namespace, application.name, application.workloads[0].obj, {}, {}, None)
     group = GroupView(status=status if has_answers(status) else None, application=application)
-    of_change = restarts.Gate(view, group, 0, pending=[member.name for member in status.members])
-    is_whole = all(m.in_sync and m.pod and is_ready(m.pod) for m in status.members)
+    of_change = Restarts(view, group, 0, pending=[member.name for member in status.members])
+    is_complete = all(m.in_sync and m.pod and is_ready(m.pod) for m in status.members)
     for member in (member for member in status.members if member.pod):
         may_go = gate(evidence, [Delete(ObjectRef.of(member.pod))], ignored=(NOT_ASKED, OUTAGE))
         assert may_go.allowed == (not of_change.blockers(member.name)), may_go.reason
         if member.in_sync and not status.can_lose and application.has_failover and status.problems:
             assert not may_go, "status says that the group cannot lose a member"
-        if is_whole and status.can_lose and not status.problems and not status.unknowns:
+        if is_complete and status.can_lose and not status.problems and not status.unknowns:
             assert may_go, may_go.reason
 
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from quorate.change.claim_backup import ClaimBackup, SnapshotView, UseWatch
-from quorate.engine.runner import MANAGER, Show, run
+from quorate.engine.runner import MANAGER, Show, run_steps
 from quorate.engine.steps import Decision, Do, Done, RefusedError, Stop, Wait
 from quorate.engine.view import CONFIG_MAPS, claim_ref
 from quorate.inputs.given import Input
@@ -21,7 +21,7 @@ from quorate.kube.claims import (
 )
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.indexer import key_of
-from quorate.kube.objects import field_at, labels_of, name_of, status_of, uid_of
+from quorate.kube.objects import field_at, labels_of, name_of, namespace_of, status_of, uid_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.stateful_sets import CLAIMS, PODS, RECORD_LABEL
 from quorate.kube.times import optional_time_text, time_text
@@ -107,7 +107,7 @@ def set_mark(writer: ClusterWriter, claim: Claim, until: Instant | None, show: S
             return Stop(f"another client has deleted PVC {name}")
         return replace(mark(replace(claim, obj=obj), until), end=done)
 
-    return run(decide, writer, namespace, name, show, read=lambda *_: writer.list(CLAIMS, namespace))
+    return run_steps(decide, lambda: writer.list(CLAIMS, namespace), writer, show)
 
 
 def keeps_volume(claim: Claim) -> bool:
@@ -181,11 +181,9 @@ def choose_class(claim: Claim, classes: Sequence[Obj]) -> str:
 
 def back_up(writer: ClusterWriter, backup: ClaimBackup, show: Show) -> Done | Stop:
     """Take the VolumeSnapshot, and wait until it is ready and retained."""
-    namespace, name = key_of(backup.claim.obj)
+    name = name_of(backup.claim.obj)
     done = Done(f"the data of PVC {name} is in {backup.label}")
-    return run(
-        lambda seen: backup.next_step(seen) or done, writer, namespace, name, show, read=lambda *_: backup.read(writer)
-    )
+    return run_steps(lambda seen: backup.next_step(seen) or done, lambda: backup.read(writer), writer, show)
 
 
 def delete(
@@ -197,15 +195,15 @@ def delete(
     backup: ClaimBackup | None = None,
 ) -> Done | Stop:
     """Take the `backup`, and delete the PVC if it is unchanged and has stayed unused. Raises RequestError."""
-    namespace, name = key_of(claim.obj)
+    namespace = namespace_of(claim.obj)
     decide = partial(_decide_deletion, claim, kubeconfig)
     if backup is None:
-        return run(decide, writer, namespace, name, show, read=lambda *_: read_inventory(writer, namespace))
+        return run_steps(decide, lambda: read_inventory(writer, namespace), writer, show)
     if writer.read(backup.ref) is not None:
         return Stop(f"another client has created {backup.label} since the plan: run the command again")
     watch = UseWatch(writer, claim.obj)
     decide_both = partial(_decide_with_backup, backup, decide)
-    return run(decide_both, writer, namespace, name, show, read=lambda *_: _read_with_backup(writer, backup, watch))
+    return run_steps(decide_both, lambda: _read_with_backup(writer, backup, watch), writer, show)
 
 
 @dataclass(frozen=True, slots=True)
@@ -276,7 +274,7 @@ class VolumeView:
     successor: Claim | None = None
 
 
-def read_volume(writer: ClusterWriter, _: str, name: str) -> VolumeView:
+def read_volume(writer: ClusterWriter, name: str) -> VolumeView:
     """Read a volume, and the namespace of its former PVC. Raises RequestError."""
     volumes = writer.list(VOLUMES, "")
     if (volume := next((v for v in volumes if name_of(v) == name), None)) is None:

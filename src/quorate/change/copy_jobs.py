@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from typing import Any, Literal
 
 from quorate.change.rebind import Found
-from quorate.engine.steps import Do, Stop, Wait
+from quorate.engine.steps import Do, StepId, Stop, Wait
 from quorate.engine.view import SetView, all_statuses, why_down
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE
@@ -160,7 +160,8 @@ class Copy:
             "env": env + self._password * source.startswith("rsync"),
         }
         sides = ("new",) if self.is_remote or self.kind == "prepare" else ("old", "new")
-        return Do(summary, self._job(copier, purpose, container, sides))
+        id = StepId("CopyVolumes", ObjectRef.of(self.pod), self.kind)
+        return Do(summary, self._job(copier, purpose, container, sides), step=id)
 
     def _served(self) -> Do | Wait | Stop | str:
         """Return the address at which the old volumes are served, or the next step towards that."""
@@ -177,7 +178,8 @@ class Copy:
                 "readinessProbe": probe,
             }
             creation = self._job(ref, purpose, container, ("old",))
-            return self._make_room(ref) or Do(f"create {ref.argument} to {purpose}", creation, is_minor=True)
+            id = StepId("ServeVolumes", ref, purpose)
+            return self._make_room(ref) or Do(f"create {ref.argument}", creation, step=id, is_minor=True)
         pod = self._pod_of(job)
         return str(status_of(pod)["podIP"]) if pod is not None and is_ready(pod) else self._until_ended(job)
 
@@ -317,4 +319,4 @@ def _why_failed(pod: Obj | None, ended: list[Obj]) -> str:
 
 
 def _deletion(job: Obj) -> Do:
-    return Do.delete(f"delete job/{name_of(job)} ({uid_of(job)})", job, is_minor=True)
+    return Do.delete(f"delete job/{name_of(job)}", job, is_minor=True)

@@ -21,10 +21,10 @@ from quorate.change.drain_groups import (
     unfinished_switchover,
 )
 from quorate.engine.first_answers import MemberOptions
-from quorate.engine.gate import Gate
 from quorate.engine.group_view import READ, GroupReader, GroupView
 from quorate.engine.record import DamagedRecordError, kind_of
-from quorate.engine.runner import NOT_FOUND, TEMPORARY, Event, Show, run
+from quorate.engine.restarts import Restarts
+from quorate.engine.runner import NOT_FOUND, TEMPORARY, Event, Show, run_steps
 from quorate.engine.steps import Do, Done, Stop, SwitchOver, Wait
 from quorate.engine.view import CONFIG_MAPS, SetView, record_ref, revision_of
 from quorate.engine.waits import WaitExplainer
@@ -218,7 +218,7 @@ def abort(writer: ClusterWriter, names: Collection[str], show: Show) -> Done | S
         writes = (release(node, aborts=True) for node in nodes.values() if stored_record(node))
         return next(writes, None) or Done(f"the drain of {join_words(names)} is aborted")
 
-    return run(decide, writer, "", "", show, read=lambda *_: read_nodes(writer, names))
+    return run_steps(decide, lambda: read_nodes(writer, names), writer, show)
 
 
 def controller_kind(pod: Obj) -> str | None:
@@ -358,7 +358,7 @@ class Drain:
         self._began = self.writer.now
         groups = GroupReader(self.writer, self.members)
         while True:
-            result = run(self._decide, self.writer, "", "", on_event, read=lambda *_: self.read_nodes(), groups=groups)
+            result = run_steps(self._decide, self.read_nodes, self.writer, on_event, groups)
             if isinstance(result, Done) or not (self._acting and isinstance(self._steps[self._acting], SwitchOver)):
                 return result
             self._steps[self._acting] = result  # A failed switchover stops only its group.
@@ -638,7 +638,7 @@ class Drain:
             leaders = labelled_primaries(application) or leaders
         own = pods_of(application)
         here = [name_of(pod) for pod in own if node_of(pod) in self.record.nodes]
-        gate = Gate(
+        gate = Restarts(
             view, answers, self.timeout, group.switchover and not operator, here, ignored=options.ignore_problem
         )
         parked = [name_of(pod) for w in application.workloads for pod in w.pods if self._is_parked(pod)]
@@ -655,7 +655,7 @@ class Drain:
         pod = next((pod for pod in early if gate.goes_first(name_of(pod))), pods[0])
         return self._before_eviction(pod, application, gate) or self.eviction(pod)
 
-    def _until_operator_is_done(self, application: Application, gate: Gate, pods: Sequence[Obj]) -> Step:
+    def _until_operator_is_done(self, application: Application, gate: Restarts, pods: Sequence[Obj]) -> Step:
         """Return what the switchover needs that an operator begins on a cordon. `pods` have yet to be evicted."""
         operator = switching_operator(application)
         status = gate.group.status
@@ -679,7 +679,7 @@ class Drain:
             return Wait(f"until {operator} has moved the primary away from {name_of(primary)}", self.timeout, hint)
         return None
 
-    def _before_eviction(self, pod: Obj, application: Application, gate: Gate) -> SwitchOver | Wait | Stop | None:
+    def _before_eviction(self, pod: Obj, application: Application, gate: Restarts) -> SwitchOver | Wait | Stop | None:
         """Return what the gate needs first, once nothing else changes the group's members."""
         name = name_of(pod)
         step = gate.before_restart(name)

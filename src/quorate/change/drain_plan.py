@@ -16,9 +16,9 @@ from quorate.change.drain_groups import (
     workload_of_pods,
 )
 from quorate.engine.first_answers import FirstAnswers, MemberOptions, Recorded, ask_first
-from quorate.engine.gate import can_switch_over
 from quorate.engine.group_view import GroupReader
 from quorate.engine.report import irreversible_mark
+from quorate.engine.restarts import can_switch_over
 from quorate.engine.steps import RefusedError, Stop
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, Budget, budgets_selecting

@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from quorate.change.resize import CLASS, IMMUTABLE
-from quorate.engine.gate import UNSUPPORTED_VERSION
+from quorate.engine.restarts import UNSUPPORTED_VERSION
 from quorate.engine.steps import RefusedError
 from quorate.engine.view import SetView, open_rollout
 from quorate.kube import Obj, go_yaml

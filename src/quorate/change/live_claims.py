@@ -9,7 +9,7 @@ from quorate.change import claims
 from quorate.change.claim_backup import SAVED_CLAIM, ClaimBackup
 from quorate.change.claims import VOLUME, keeps_volume
 from quorate.engine.report import ChangePrinter, irreversible_mark
-from quorate.engine.runner import MANAGER, Show, run
+from quorate.engine.runner import MANAGER, Show, run_steps
 from quorate.engine.session import Proposal, Session
 from quorate.engine.steps import Done, RefusedError, Stop
 from quorate.engine.view import claim_ref
@@ -113,7 +113,7 @@ class VolumeDeletion(_ItemChange):
         return self._execute(lambda: [self._deletion(name) for name in self.names], yes=yes)
 
     def _deletion(self, name: str) -> _Item:
-        view = claims.read_volume(self.writer, "", name)
+        view = claims.read_volume(self.writer, name)
         if view.volume is None:
             raise TargetError(f"pv/{name} not found ({quorate('claims', '-A')} lists the Released volumes)")
         if view.objections:
@@ -123,7 +123,12 @@ class VolumeDeletion(_ItemChange):
             f"pv/{name}",
             f"Delete pv/{name} ({capacity(view.volume)})",
             effect,
-            partial(run, partial(claims.decide_volume, view.volume), self.writer, "", name, read=claims.read_volume),
+            partial(
+                run_steps,
+                partial(claims.decide_volume, view.volume),
+                partial(claims.read_volume, self.writer, name),
+                self.writer,
+            ),
             irreversible=claims.NO_COPY if claims.has_provisioner(view.volume) else None,
             notes=[past],
             locks=_locks(view.successor) if view.successor else (),

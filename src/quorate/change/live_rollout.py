@@ -14,9 +14,10 @@ from quorate.change.revisions import Revisions
 from quorate.change.rollout import Plan, change_of
 from quorate.change.trial import causes_of, hold, send_first
 from quorate.engine.first_answers import FirstAnswers, MemberOptions, Recorded, check_group
-from quorate.engine.gate import UNSUPPORTED_VERSION
 from quorate.engine.record import kind_of
-from quorate.engine.runner import Judge
+from quorate.engine.restarts import UNSUPPORTED_VERSION
+from quorate.engine.runner import Judge, Show, event_of
+from quorate.engine.session import Proposal, Session
 from quorate.engine.steps import Do, RefusedError, Stop, SwitchOver, Wait
 from quorate.engine.user_checks import UserChecks
 from quorate.engine.view import SetView, open_rollout
@@ -258,19 +259,28 @@ def _act(change: LiveChange, verb: str, judge: Judge, options: RolloutOptions) -
             "that runs it"
         )
         return change.end("refused", reason)
-    if verb == "pause" and options.dry_run:
-        return change.printer.planned([f"this would pause the rollout: {machine.describe(view)}"])
     if verb == "pause":
-        send_first(change.writer, view, machine.pause)
-        if failure := hold(change.writer, view, machine.MACHINE):
-            return change.end("stopped", failure)
-        return change.end(
-            "paused", f"{view.ref.argument} is paused: {machine.describe(view)}", (), change.next_commands
-        )
+        return _pause(change, dry_run=options.dry_run)
     try:
         return _continue(change, verb, judge, options)
     except RefusedError as error:
         return change.end("refused", str(error), (), {"resume": change.next_commands["resume"]})
+
+
+def _pause(change: LiveChange, *, dry_run: bool) -> int:
+    """A pause takes no pod down and may be urgent, so it is neither simulated nor confirmed."""
+    view = change.view
+
+    def run(show: Show) -> Stop:
+        show(event_of(send_first(change.writer, view, machine.pause), change.writer.now, view))
+        if failure := hold(change.writer, view, machine.MACHINE, show):
+            return Stop(failure)
+        return Stop(f"{view.ref.argument} is paused: {machine.describe(view)}", wanted=True)
+
+    session = Session("rollout", [view.ref], change.writer, change.printer, is_live=change.given.is_live)
+    outcome = session.execute(lambda: Proposal(lambda: None, run), yes=True, dry_run=dry_run)
+    notes = [f"this would pause the rollout: {machine.describe(view)}"] if dry_run else []
+    return change.printer.report(outcome, notes, change.next_commands)
 
 
 def _check_abort(writer: ClusterWriter, view: SetView, ignored: Sequence[str]) -> tuple[str, ...]:

@@ -26,8 +26,8 @@ from quorate.change.rebind import (
     volumes_for,
 )
 from quorate.engine import record
-from quorate.engine.gate import Gate, until_budget_allows
 from quorate.engine.group_view import GroupView
+from quorate.engine.restarts import Restarts, until_budget_allows
 from quorate.engine.steps import Ask, Decision, Do, Done, Read, Stop, SwitchOver, Wait, until_all
 from quorate.engine.view import SetView, open_rollout, why_down
 from quorate.kube import Obj
@@ -68,7 +68,7 @@ from quorate.model.fix import Create, ObjectRef
 RSYNC, CLONE, SNAPSHOT, REBUILD = "rsync", "clone", "snapshot", "rebuild"
 DISCARD = "discard"
 """The method by which a member that does not start gets its old volume back as it is."""
-PATIENCE = 10 * MINUTE
+TIMEOUT = 10 * MINUTE
 
 
 @dataclass(frozen=True, slots=True)
@@ -214,22 +214,20 @@ class _Moving:
             turn["ordinal"] for turn in self.move.moved if turn["ordinal"] in self.view.members and not self.move.keeps
         ]
 
-    def gate(self, group: GroupView) -> Gate:
+    def gate(self, group: GroupView) -> Restarts:
         pending = [self.view.members[i] for i in self.waiting]
-        return Gate(self.view, group, PATIENCE, self.switchover, pending, ignored=self.ignored)
+        return Restarts(self.view, group, TIMEOUT, self.switchover, pending, ignored=self.ignored)
 
     def until_settled(self) -> Wait | Stop | None:
         """Return why no member may be stopped now."""
         view = self.view
         if unready := view.unready(view.members):
-            return Wait(until_all(unready, "ready"), PATIENCE, view.diagnose_hint(), about=view.pods_named(unready))
+            return Wait(until_all(unready, "ready"), TIMEOUT, view.diagnose_hint(), about=view.pods_named(unready))
         if rollout := open_rollout(view):
-            return Wait(f"until the rollout of {view.ref.argument} is complete ({rollout})", PATIENCE)
+            return Wait(f"until the rollout of {view.ref.argument} is complete ({rollout})", TIMEOUT)
         seconds = min_ready_seconds(view.obj or {"spec": {}})
         if left := max(view.time_until_ready_for(i, seconds) for i in view.members):
-            return Wait(
-                "until all pods have been ready for minReadySeconds", PATIENCE + seconds * SECOND, at_least=left
-            )
+            return Wait("until all pods have been ready for minReadySeconds", TIMEOUT + seconds * SECOND, at_least=left)
         return next(map(Stop, view.dying_claims(view.members)), None)
 
     def choose(self) -> Decision | None:
@@ -245,7 +243,7 @@ class _Moving:
                 f"its data is copied back only while it works. To return to its old volume as it was when {name} was stopped, "
                 f"without what was written since, abort with --discard-writes {name}"
             )
-            return Wait(until_all([name], "ready"), PATIENCE // 2, hint, detail=why_down(view.pods.get(stuck[0], {})))
+            return Wait(until_all([name], "ready"), TIMEOUT // 2, hint, detail=why_down(view.pods.get(stuck[0], {})))
         if unsettled := self.until_settled():
             return unsettled
         if left := next((c for name, c in view.claims.items() if name in self._staged_names(waiting)), None):
@@ -284,7 +282,7 @@ class _Moving:
         view = self.view
         pods = (pod for pod in view.pods.values() if not is_finished(pod))
         if view.away(view.members) and all(view.now < (deleted_at(pod) or view.now) + MINUTE for pod in pods):
-            return Wait(until_all(view.unready(view.members), "ready"), PATIENCE, view.diagnose_hint())
+            return Wait(until_all(view.unready(view.members), "ready"), TIMEOUT, view.diagnose_hint())
         young = [i for i in view.members if i in view.pods and view.now - (created_at(view.pods[i]) or 0) < 2 * MINUTE]
         return Wait(until_all(unready, "ready")) if (unready := view.unready(young)) else None
 
@@ -407,7 +405,7 @@ class _MemberMoving:
                 else self._copy_once(pod, "final", partial(self._to_swap, pod))
             )
         if pod is None or view.unready([turn.ordinal]):
-            return Wait(until_all([self.name], "ready"), PATIENCE, view.diagnose_hint(turn.ordinal))
+            return Wait(until_all([self.name], "ready"), TIMEOUT, view.diagnose_hint(turn.ordinal))
         is_exclusive = any("ReadWriteOncePod" in claim["spec"]["accessModes"] for claim in turn.source.values())
         kind: Pass = "prepare" if is_exclusive or turn.method == REBUILD else "first"
         gated = Ask(partial(self._stop, pod), self.moving.queries)
@@ -503,7 +501,7 @@ class _MemberMoving:
             return Stop(
                 f"{self.name} may be the leader, which must not start on an empty volume: abort, and use --method rsync"
             )
-        held_back = until_budget_allows(self.view, pod, PATIENCE) if self.moving.move.budgets else None
+        held_back = until_budget_allows(self.view, pod, TIMEOUT) if self.moving.move.budgets else None
         stopping = held_back or stop(pod)
         assert stopping is not None
         return stopping
@@ -528,7 +526,7 @@ class _MemberMoving:
         )
         policies = {name_of(volume): reclaim_policy(volume) for volume in volumes if volume} | self.moving.move.policies
         swapping = replace(turn, target=target, phase="swap", pod=uid_of(pod))
-        return self.moving.save(f"the copy of pod {uid_of(pod)} is complete", swapping, policies=policies)
+        return self.moving.save(f"the copy of {self.name} is complete", swapping, policies=policies)
 
     # -- swap and start
 
@@ -557,7 +555,7 @@ class _MemberMoving:
         if pod is None:
             return Wait(f"until {self.name} exists", hint=self.view.diagnose_hint())
         back = replace(turn if turn.is_back else turn.reversed(), method=DISCARD, pod=uid_of(pod))
-        return self._stop_to_discard(pod) or self.moving.save(f"pod {uid_of(pod)} returns", back)
+        return self._stop_to_discard(pod) or self.moving.save(f"{self.name} returns", back)
 
     def _start(self) -> Decision:
         view, turn, moving = self.view, self.turn, self.moving
@@ -571,7 +569,7 @@ class _MemberMoving:
         )
         if self.is_unwanted or turn.ordinal not in view.members:
             return done
-        within = 6 * HOUR if turn.method == REBUILD else PATIENCE
+        within = 6 * HOUR if turn.method == REBUILD else TIMEOUT
         if view.unready([turn.ordinal]):
             waiting = Wait(
                 until_all([self.name], "ready"),

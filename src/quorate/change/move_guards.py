@@ -9,8 +9,8 @@ from quorate.change.claims import LOST_WITH_VOLUME
 from quorate.change.copy_jobs import FULL
 from quorate.change.move import CLONE, REBUILD, RSYNC, SNAPSHOT, Move
 from quorate.change.rebind import is_tied, volume_ref
-from quorate.engine.gate import can_switch_over
 from quorate.engine.group_view import GroupView
+from quorate.engine.restarts import can_switch_over
 from quorate.engine.steps import RefusedError
 from quorate.engine.view import SetView
 from quorate.kube import Obj

@@ -7,7 +7,7 @@ Each function returns the next step, and None when there is nothing left to do.
 
 from collections.abc import Iterable, Mapping
 
-from quorate.engine.steps import Do, Stop, Wait
+from quorate.engine.steps import Do, StepId, Stop, Wait
 from quorate.engine.view import SetView
 from quorate.kube import Obj
 from quorate.kube.claims import (
@@ -30,7 +30,6 @@ from quorate.kube.objects import (
     namespace_of,
     non_empty,
     status_of,
-    uid_of,
     without,
 )
 from quorate.kube.pod import claim_names, grace_period, is_finished, node_of
@@ -147,7 +146,8 @@ def bind(view: SetView, wanted: Obj, found: Found, why: str) -> Do | Wait | Stop
             about=(target,),
         )
     # A quota counts the deleted PVCs until its controller has seen that.
-    return Do(f"create PVC {name} for pv/{name_of(target)}", creation, is_minor=True, is_retried=True)
+    id = StepId("BindVolume", creation.ref, name_of(target))
+    return Do(f"create PVC {name} for pv/{name_of(target)}", creation, step=id, is_minor=True, is_retried=True)
 
 
 def until_bound(claim: Obj, volume: Obj | None) -> Do | Wait | None:
@@ -159,12 +159,12 @@ def until_bound(claim: Obj, volume: Obj | None) -> Do | Wait | None:
     name = name_of(claim)
     if is_fully_bound(claim) and annotation(claim, RESYNC):
         removal = {"metadata": {"annotations": {RESYNC: None}}}
-        return Do.patch(f"remove the annotation of PVC {name} ({uid_of(claim)})", claim, removal, is_minor=True)
+        return Do.patch(f"remove the annotation of PVC {name}", claim, removal, is_minor=True)
     if is_fully_bound(claim):
         return None
     if volume is not None and status_of(volume).get("phase") == "Bound" and not annotation(claim, RESYNC):
         body = {"metadata": {"annotations": {RESYNC: "true"}}}
-        return Do.patch(f"annotate PVC {name} ({uid_of(claim)})", claim, body, is_minor=True)
+        return Do.patch(f"annotate PVC {name}", claim, body, is_minor=True)
     hint = f"see its events: {describe('pvc', name, n=namespace_of(claim))}"
     return Wait(f"until PVC {name} is Bound", hint=hint, is_brief=True, about=(claim,))
 
@@ -176,11 +176,11 @@ def _remove(view: SetView, claim: Obj, creation: Create) -> Do | Wait:
         hint = "a finished pod counts too: delete it if it is no longer needed"
         return Wait(f"until no pod uses PVC {name}", hint=hint, detail=", ".join(others), is_brief=True)
     if not is_terminating(claim):
-        return Do.delete(f"delete PVC {name} ({uid_of(claim)})", claim, tried=creation, is_minor=True)
+        return Do.delete(f"delete PVC {name}", claim, tried=creation, is_minor=True)
     if users and CLAIM_PROTECTION in finalizers_of(claim):
         # Kubernetes protects a PVC as long as any pod object names it, also one whose containers have ended.
         rest = [finalizer for finalizer in finalizers_of(claim) if finalizer != CLAIM_PROTECTION]
-        return _set_finalizers(f"remove the protection of PVC {name} ({uid_of(claim)})", claim, rest)
+        return _set_finalizers(f"remove the protection of PVC {name}", claim, rest)
     return Wait(f"until PVC {name} is gone", is_brief=True, about=(claim,))
 
 

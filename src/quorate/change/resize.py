@@ -13,8 +13,8 @@ from quorate.change import expansion, move
 from quorate.change.rebind import HELD
 from quorate.engine import record
 from quorate.engine.first_answers import Recorded
-from quorate.engine.gate import Gate
 from quorate.engine.group_view import GroupView
+from quorate.engine.restarts import Restarts
 from quorate.engine.steps import (
     Ask,
     Decision,
@@ -286,7 +286,7 @@ def _restart(view: SetView, change: "Change", pending: Sequence[int], summary: s
     names = [view.members[i] for i in pending]
 
     def gated(group: GroupView) -> Do | Wait | SwitchOver | Stop:
-        gate = Gate(view, group, 10 * MINUTE, change.switchover, names, ignored=change.ignored)
+        gate = Restarts(view, group, 10 * MINUTE, change.switchover, names, ignored=change.ignored)
         return gate.before_restart(names[0]) or Do.delete(summary, view.pods[pending[0]])
 
     return Ask(gated, queries=change.queries)

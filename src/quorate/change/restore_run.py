@@ -16,7 +16,7 @@ from quorate.change.restored_pod import DRILL, EMPTY, LISTENER, inspection_of, n
 from quorate.change.trial import causes_of, copy_of, rehearse
 from quorate.engine.lock import LockLost
 from quorate.engine.report import ChangePrinter, input_warnings
-from quorate.engine.runner import MANAGER, Event, Judge, Show, run
+from quorate.engine.runner import MANAGER, Event, Judge, Show, run_steps
 from quorate.engine.session import Proposal, Session
 from quorate.engine.steps import Decision, Do, Done, RefusedError, Stop, Wait, until_all
 from quorate.engine.user_checks import UserChecks
@@ -200,14 +200,14 @@ def perform(
 ) -> Result | Stop:
     """Restore the backup and return the result; a Stop if nothing was restored, which says nothing about the backup."""
 
-    def read(writer: ClusterWriter, *_: str) -> restore.DrillView:
+    def read() -> restore.DrillView:
         return restore.read_drill(drill, writer)
 
     try:
-        ended = run(partial(restore.decide, drill), writer, drill.namespace, drill.pod.name, show, read=read)
+        ended = run_steps(partial(restore.decide, drill), read, writer, show)
     except RequestError as error:
         ended = Stop(str(error))
-    view = read(writer)
+    view = read()
     began = restore.began_at(drill, view)
     removed = Stop(
         f"another process is deleting namespace {drill.namespace}, possibly another restore test of the same StatefulSet"
@@ -230,12 +230,12 @@ def perform(
         return result("starts", unverified, ready=since - began)
     show(Event(writer.now, "waiting", f"until --check-command succeeds for {drill.pod.name}", view))
     if objection := _objection(judge, drill.pod.name, writer):
-        if _is_removed(read(writer)):
+        if _is_removed(read()):
             return removed
         return result("failed", objection, ready=since - began)
     if unverified:
         return result("starts", f"the check passed, but {unverified}", ready=since - began)
-    return result("restorable", ready=since - began, verified=read(writer).now - began)
+    return result("restorable", ready=since - began, verified=read().now - began)
 
 
 def _is_removed(view: restore.DrillView) -> bool:
@@ -252,7 +252,7 @@ def _objection(judge: Judge, pod: str, writer: ClusterWriter) -> str:
 
 def clean_up(writer: ClusterWriter, namespace: str, set_name: str, show: Show) -> Done | Stop:
     """Remove everything that tests of the StatefulSet have left. Raises RequestError."""
-    return run(decide, writer, namespace, set_name, show, read=read_leftovers)
+    return run_steps(decide, partial(read_leftovers, writer, namespace, set_name), writer, show)
 
 
 def history_ref(namespace: str) -> ObjectRef:
@@ -263,7 +263,7 @@ def record_result(writer: ClusterWriter, namespace: str, set_name: str, result: 
     """Add the result to the ConfigMap. Raises RequestError."""
     line = orjson.dumps(result.data()).decode()
 
-    def read(writer: ClusterWriter, *_: str) -> Obj | None:
+    def read() -> Obj | None:
         return writer.read(history_ref(namespace))
 
     def decide(history: Obj | None) -> Decision:
@@ -283,7 +283,7 @@ def record_result(writer: ClusterWriter, namespace: str, set_name: str, result: 
             end=noted,
         )
 
-    if isinstance(ended := run(decide, writer, namespace, set_name, show, read=read), Stop):
+    if isinstance(ended := run_steps(decide, read, writer, show), Stop):
         raise RequestError(ended.reason)
 
 

@@ -13,8 +13,8 @@ from quorate.change.crashes import crash_of
 from quorate.change.leadership import NO_LEADER, goes_last
 from quorate.change.revisions import has_started
 from quorate.engine import record
-from quorate.engine.gate import UNSUPPORTED_VERSION, Gate, until_budget_allows
 from quorate.engine.group_view import GroupView
+from quorate.engine.restarts import UNSUPPORTED_VERSION, Restarts, until_budget_allows
 from quorate.engine.steps import (
     Act,
     Ask,
@@ -24,6 +24,7 @@ from quorate.engine.steps import (
     Done,
     Machine,
     RefusedError,
+    StepId,
     Stop,
     SwitchOver,
     Wait,
@@ -45,7 +46,7 @@ from quorate.kube.stateful_sets import (
 )
 from quorate.kube.times import human_duration
 from quorate.model.command import quorate
-from quorate.model.fix import Patch
+from quorate.model.fix import ObjectRef, Patch
 from quorate.model.upgrades.versions import VersionStep, version_steps
 from quorate.model.wording import verb
 from quorate.model.workload import Workload
@@ -230,9 +231,9 @@ def _verify(view: SetView, change: Change, members: Sequence[int], judged: Seque
     )
 
 
-def gate_of(view: SetView, change: Change, group: GroupView, pending: Iterable[int] = ()) -> Gate:
+def gate_of(view: SetView, change: Change, group: GroupView, pending: Iterable[int] = ()) -> Restarts:
     plan, names = change.settings, [pod_name(view.name, i) for i in pending]
-    return Gate(view, group, plan.deadline * SECOND, plan.switchover, names, change.aborting, plan.ignored)
+    return Restarts(view, group, plan.deadline * SECOND, plan.switchover, names, change.aborting, plan.ignored)
 
 
 def when_caught_up(view: SetView, change: Change, members: Iterable[int], step: Do | Check) -> Do | Check | Ask:
@@ -284,14 +285,15 @@ def update_next(
     downgrades = refused_downgrades(view.obj, change) if following in view.outdated else []
     irreversible = downgrades[0].reason if downgrades else None
     summary = f"{'restart' if change.restart else 'update'} {name}"
-    delete = Do.delete(summary, view.pods[following], irreversible=irreversible)
+    id = StepId("RestartPod" if change.restart else "UpdatePod", ObjectRef.of(view.pods[following]))
+    delete = Do.delete(summary, view.pods[following], step=id, irreversible=irreversible)
     if change.only_deletes:
         return delete
     reached = sorted({*change.reached, *updated, following})
     partition = partition_for(view.obj, change, {*updated, following})
     # With the policy OrderedReady the controller replaces no pod that is not ready.
     if following in ordinals(view.obj)[partition:] and is_ready(view.pods[following]):
-        return replace(patch(view, summary, strategy=rolling(change, partition)), irreversible=irreversible)
+        return replace(patch(view, summary, strategy=rolling(change, partition)), step=id, irreversible=irreversible)
     if reached != list(change.reached):
         return record.update(view, f"record that {name} is next", asdict(replace(change, reached=reached)))
     return delete if is_on_delete(view.obj) else _open(view, [following])
@@ -323,9 +325,9 @@ def hold(view: SetView) -> Do | None:
         return None
     if change.aborting or not change.reached or len(updated_members(view, change)) == len(ordinals(obj)):
         return None
-    # The number makes these writes distinct: the same one is only sent a few times.
     summary = f"restore the partition of {view.ref.argument}, with {len(change.reached)} of {len(ordinals(obj))} pods released"
-    return replace(patch(view, summary, strategy=rolling(change, holding_partition(view, obj, change))), urgent=True)
+    write = patch(view, summary, strategy=rolling(change, holding_partition(view, obj, change)))
+    return replace(write, step=StepId("RestorePartition", view.ref, pod_names(view, change.reached)), urgent=True)
 
 
 def holding_partition(view: SetView, obj: Obj, change: Change) -> int:
@@ -347,7 +349,8 @@ def partition_for(obj: Obj, change: Change, new: Collection[int]) -> int:
 
 def _open(view: SetView, members: list[int]) -> Do:
     summary = f"switch to OnDelete, so that {pod_names(view, members)} is recreated with the new template"
-    return replace(patch(view, summary, strategy={"type": "OnDelete"}), urgent=True)
+    id = StepId("SwitchToOnDelete", view.ref, pod_names(view, members))
+    return replace(patch(view, summary, strategy={"type": "OnDelete"}), step=id, urgent=True)
 
 
 # Rollback. The partition is raised first: from then on a deleted pod comes back with the old template.

@@ -28,7 +28,7 @@ from quorate.engine.runner import (
     run,
     send,
 )
-from quorate.engine.steps import Act, Ask, Begin, Check, Decision, Do, Done, Machine, Stop, SwitchOver, Wait
+from quorate.engine.steps import Act, Ask, Begin, Check, Decision, Do, Done, Machine, StepId, Stop, SwitchOver, Wait
 from quorate.engine.view import SetView, read_view, record_ref
 from quorate.inputs.simulation import simulated_members
 from quorate.kube import Obj
@@ -273,7 +273,7 @@ def begin_and_run(
     machine: Machine,
     show: Show,
     judge: Judge = lambda _: "",
-    planned: Collection[str] | None = None,
+    planned: Collection[StepId] | None = None,
     groups: GroupReader | None = None,
 ) -> Done | Stop:
     """Write the record, unless the change is in progress (`begin` None), and run the machine as `run` does. Raises RequestError."""

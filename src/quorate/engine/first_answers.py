@@ -4,15 +4,14 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from quorate.engine.gate import IGNORABLE, Gate, can_switch_over
 from quorate.engine.group_view import GroupReader, GroupView
+from quorate.engine.restarts import IGNORABLE, Restarts, can_switch_over
 from quorate.engine.steps import RefusedError
 from quorate.engine.switchover import candidates, commands_of, section_of, successors
 from quorate.engine.view import SetView
 from quorate.errors import UsageError
 from quorate.kube import Obj
-from quorate.model import gate as model_gate
-from quorate.model.gate import NOT_ASKED, has_answers, why_not_asked
+from quorate.model.gate import NOT_ASKED, Gate, has_answers, why_not_asked
 from quorate.model.status.group import GroupStatus, MemberStatus
 
 MAX_LINES = 16
@@ -111,7 +110,7 @@ def ask_first(
             notes.append(note)
         return FirstAnswers(group, tuple(notes), fields | {"queries": True})
     note = f"{why_not_asked(status)}, {BY_READINESS}"
-    if any(blocker.id == NOT_ASKED for blocker in model_gate.Gate(status).blockers(own)):
+    if any(blocker.id == NOT_ASKED for blocker in Gate(status).blockers(own)):
         if options.has_checks:
             fields["needs_checks"] = True
             note = f"{why_not_asked(status)}, so your checks show that a pod is back, and there is no switchover"
@@ -136,7 +135,7 @@ def check_group(view: SetView, group: GroupView, ignored: Collection[str] = ()) 
     if (status := group.status) is None:
         return
     own = view.members.values()
-    gate = Gate(view, group, 0, pending=own, ignored=ignored)
+    gate = Restarts(view, group, 0, pending=own, ignored=ignored)
     blockers = [gate.blockers(member.name) for member in status.members if member.name in own]
     has_problem = status.unknowns or any(problem.id not in ignored for problem in status.problems)
     is_lagging = any(member.is_behind for member in status.members) and not has_problem

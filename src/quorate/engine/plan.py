@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from quorate.engine.runner import Event
-from quorate.engine.steps import Done, Stop
+from quorate.engine.steps import Done, StepId, Stop
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.versions import DEFAULT, Kubernetes
@@ -30,10 +30,10 @@ class Rehearsal:
     removed: tuple[str, ...] = ()
 
     @property
-    def planned(self) -> set[str] | None:
+    def planned(self) -> set[StepId] | None:
         """The writes that the change needs; None if it did not come to its end."""
         has_ended = isinstance(self.result, Done) or self.result.wanted
-        return {e.text for e in self.events if e.state == "done"} if has_ended else None
+        return {e.step for e in self.events if e.step and e.state == "done"} if has_ended else None
 
     @property
     def outcome(self) -> str:

@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, field, replace
 from functools import cached_property, partial
-from typing import Any, Literal
+from typing import Any, Generic, Literal, TypeVar
 
 from quorate.engine.group_view import GroupReader, GroupView
 from quorate.engine.ownership import hand_back_now
@@ -27,8 +27,9 @@ from quorate.sources.cluster.writer import ClusterWriter
 
 log = logging.getLogger(__name__)
 
-Decide = Callable[[Any], Decision]
-"""Takes what is seen now, usually a SetView."""
+V = TypeVar("V")
+"""What a change sees of the cluster."""
+Step = Do | Wait | Check | SwitchOver | Act | WhichNodes | Stop | Done
 Judge = Callable[[str], str]
 """Runs the user's checks on a pod. Returns why they fail; "" if they pass."""
 
@@ -70,27 +71,40 @@ class Event:
 Show = Callable[[Event], None]
 
 
+def run_steps(
+    decide: Callable[[V], Decision],
+    read: Callable[[], V],
+    writer: ClusterWriter,
+    show: Show,
+    groups: GroupReader | None = None,
+) -> Done | Stop:
+    """Execute the steps that `decide` returns for what `read` sees, and return the result: a Stop if a write is refused.
+
+    `groups` carries out switchovers. Raises KeyboardInterrupt.
+    """
+    return _Run(decide, read, writer, show, _Answer(groups or GroupReader(writer))).to_the_end()
+
+
 def run(
-    decide: Decide,
+    decide: Callable[[SetView], Decision],
     writer: ClusterWriter,
     namespace: str,
     name: str,
     show: Show,
     judge: Judge = lambda _: "",
-    planned: Collection[str] | None = None,
-    read: Callable[[ClusterWriter, str, str], Any] = read_view,
+    planned: Collection[StepId] | None = None,
     groups: GroupReader | None = None,
 ) -> Done | Stop:
-    """Execute the steps that `decide` returns for what `read` sees, and return the result: a Stop if a write is refused.
+    """Execute a recorded change of a StatefulSet, as `run_steps` does.
 
-    planned   the writes that were agreed to, by summary; another one is not sent, but ends the run with a Stop
-    groups    answers an Ask; by default no member can be queried
+    planned   the writes that were agreed to; another one is not sent, but ends the run with a Stop
+    groups    also answers an Ask; by default no member can be queried
 
     An interrupt, a signal or a closed terminal takes effect only while the StatefulSet exists: the run must not stop
     between its deletion and its creation.
     """
-    known = _Answer(groups or GroupReader(writer))
-    return _Run(decide, writer, partial(read, writer, namespace, name), show, judge, planned, known, name).to_the_end()
+    read = partial(read_view, writer, namespace, name)
+    return _SetRun(decide, read, writer, show, _Answer(groups or GroupReader(writer)), judge, planned).to_the_end()
 
 
 class _Answer:
@@ -147,20 +161,18 @@ class _Records:
 
 
 @dataclass
-class _Run:
-    """What `run` remembers from one step to the next."""
+class _Run(Generic[V]):
+    """What a run remembers from one step to the next."""
 
-    decide: Decide
+    decide: Callable[[V], Decision]
+    read: Callable[[], V]
     writer: ClusterWriter
-    read: Callable[[], Any]
     show: Show
-    judge: Judge
-    planned: Collection[str] | None
     answer: _Answer
-    name: str
-    records: _Records = field(default_factory=_Records)
-    view: Any = None
-    sent: Counter[str] = field(default_factory=Counter)
+    judge: Judge = field(default=lambda _: "")
+    planned: Collection[StepId] | None = None
+    view: V | None = None
+    sent: Counter[StepId] = field(default_factory=Counter)
     waited: Counter[str] = field(default_factory=Counter)
     """By what was awaited, since the last write: a flapping pod must not restart its timeout."""
     waiting: tuple[str, Instant] | None = None
@@ -174,7 +186,8 @@ class _Run:
 
     @property
     def is_missing(self) -> bool:
-        return isinstance(self.view, SetView) and self.view.is_missing
+        """Whether the workload is deleted, and only this run will create it again."""
+        return False
 
     @cached_property
     def explainer(self) -> WaitExplainer:
@@ -204,19 +217,9 @@ class _Run:
         self.view = self.read()
         if self.interrupt and not self.is_missing:
             raise self.interrupt
-        if isinstance(self.view, SetView):
-            if reason := self.records.reason_to_leave(self.view):
-                return Stop(reason)
-            self.view = self.records.remembered(self.view)
-        self.answer.on_read(self.writer.now)
-        decision = after_reading(self.decide(self.view), self.writer)
-        if isinstance(decision, Ask):
-            if not self.answer.is_valid(self.view, decision):
-                self.answer.renew(self.view, decision)
-                return None  # Meanwhile a pod may have failed, or the change may have been paused.
-            if decision.is_single_use:
-                self.answer.forget()
-            decision = decision.then(self.answer.group)
+        decision = self._decision(self.view)
+        if decision is None:
+            return None
         if isinstance(decision, Act):
             return self._act(decision)
         answered = _answered(decision, self.writer, self.judge)
@@ -227,11 +230,20 @@ class _Run:
             return self._switch_over(answered)
         return self._wait(answered) if isinstance(answered, Wait) else answered
 
+    def _decision(self, view: V) -> Step | None:
+        """Return the next step; None if the cluster has to be read again first."""
+        decision = after_reading(self.decide(view), self.writer)
+        assert not isinstance(decision, Ask), "only the change of a StatefulSet has a group to ask"
+        return decision
+
     def _switch_over(self, step: SwitchOver) -> Stop | None:
         leader, members = step.leader, self.answer.groups.members
-        way_on = step.way_on or f"{leader} was not restarted. To restart it without a switchover, add --no-switchover"
-        if self.sent[leader + step.where] >= MAX_REPEATS:
-            return Stop(f"the leadership keeps returning to {leader}, e.g. because of its priority\n{way_on}")
+        remediation = (
+            step.remediation or f"{leader} was not restarted. To restart it without a switchover, add --no-switchover"
+        )
+        id = StepId("SwitchOver", ObjectRef("Pod", step.application.namespace, leader))
+        if self.sent[id] >= MAX_REPEATS:
+            return Stop(f"the leadership keeps returning to {leader}, e.g. because of its priority\n{remediation}")
         assert members is not None
         until = f"until {step.target} has taken over from {leader}{step.where}"
         if self.waiting is None or self.waiting[0] != until:
@@ -241,12 +253,11 @@ class _Run:
         self.answer.forget()
         result = switch_over(LiveGroup(members, step.application), self.writer, leader, step.target)
         if not result.has_begun:
-            return self._wait(Wait(until, hint=way_on, detail=result.failure))
+            return self._wait(Wait(until, hint=remediation, detail=result.failure))
         if result.failure:
-            return Stop(f"the switchover from {leader} to {step.target} has failed: {result.failure}\n{way_on}")
-        self.sent[leader + step.where] += 1
+            return Stop(f"the switchover from {leader} to {step.target} has failed: {result.failure}\n{remediation}")
+        self.sent[id] += 1
         summary = f"switch over from {leader} to {result.leader}{step.where}"
-        id = StepId("SwitchOver", ObjectRef("Pod", step.application.namespace, leader))
         self._done(Event(self.writer.now, "done", summary, self.view, id))
         return None
 
@@ -254,14 +265,14 @@ class _Run:
         """An error does not show that nothing has happened, so the members are asked again before any repetition."""
         members = self.answer.groups.members
         assert members is not None
-        if self.sent[act.summary] >= MAX_REPEATS:
+        id = StepId(f"{act.step.title()}Member", ObjectRef.of(act.pod), act.variables["target"]["pod"])
+        if self.sent[id] >= MAX_REPEATS:
             return Stop(f"this step is accepted, but has no lasting effect: {act.summary}")
         self.answer.forget()
         if refusal := members.act(act.software, act.step, act.pod, act.variables):
             until = f"until the members accept the step to {act.summary}"
             return self._wait(Wait(until, RETRY_TIMEOUT, detail=refusal[-MAX_DETAIL:]))
-        self.sent[act.summary] += 1
-        id = StepId(f"{act.step.title()}Member", ObjectRef.of(act.pod))
+        self.sent[id] += 1
         self._done(Event(self.writer.now, "done", act.summary, self.view, id))
         return self._write(act.accepted) if act.accepted else None
 
@@ -285,7 +296,7 @@ class _Run:
             do.on_error(error.code, str(error))
             return None
         self.retries = False
-        self.sent[do.summary] += 1
+        self.sent[_attempt(do)] += 1
         self._done(event_of(do, self.writer.now, self.view))
         return do.end
 
@@ -321,11 +332,11 @@ class _Run:
         if self.failing_since is None:
             self.failing_since = self.writer.now
             if self.is_missing or (error.code in TEMPORARY and error.code != CONFLICT):
-                until = f"accepts {self.name}" if self.is_missing else "responds"
+                until = "accepts the StatefulSet" if self.is_missing else "responds"
                 self._report(Event(self.failing_since, "waiting", f"until the API server {until}: {error}", self.view))
         may_pass = error.code in TEMPORARY or self.retries
-        patience = RETRY_TIMEOUT_WHILE_MISSING if self.is_missing else RETRY_TIMEOUT if may_pass else 0
-        return self.writer.now - self.failing_since >= patience
+        timeout = RETRY_TIMEOUT_WHILE_MISSING if self.is_missing else RETRY_TIMEOUT if may_pass else 0
+        return self.writer.now - self.failing_since >= timeout
 
     def _report(self, event: Event) -> None:
         try:
@@ -336,15 +347,46 @@ class _Run:
             self.interrupt = KeyboardInterrupt()
 
 
-def _unexpected(do: Do, counts: Counter[str], planned: Collection[str] | None) -> str:
-    """Return why this write must not be sent now, "" if it may."""
-    if counts[do.summary] >= MAX_REPEATS:
+@dataclass
+class _SetRun(_Run[SetView]):
+    """A run that also guards the record of its change, and asks the members of its StatefulSet."""
+
+    records: _Records = field(default_factory=_Records)
+
+    @property
+    def is_missing(self) -> bool:
+        return self.view is not None and self.view.is_missing
+
+    def _decision(self, view: SetView) -> Step | None:
+        if reason := self.records.reason_to_leave(view):
+            return Stop(reason)
+        self.view = view = self.records.remembered(view)
+        self.answer.on_read(self.writer.now)
+        decision = after_reading(self.decide(view), self.writer)
+        if not isinstance(decision, Ask):
+            return decision
+        if not self.answer.is_valid(view, decision):
+            self.answer.renew(view, decision)
+            return None  # Meanwhile a pod may have failed, or the change may have been paused.
+        if decision.is_single_use:
+            self.answer.forget()
+        return decision.then(self.answer.group)
+
+
+def _attempt(do: Do) -> StepId:
+    """Return what counts as the same write again. A minor one is also due for each successor of its object."""
+    return replace(do.id, detail=f"{do.uid} {do.id.detail}") if do.is_minor else do.id
+
+
+def _unexpected(do: Do, counts: Counter[StepId], planned: Collection[StepId] | None) -> str | None:
+    """Return why this write must not be sent now; None if it may."""
+    if counts[_attempt(do)] >= MAX_REPEATS:
         ref = do.action.ref
         who = get(ref.argument, n=ref.namespace, o="yaml", show_managed_fields=True)
         return f"another client keeps reverting this step: {do.summary}. To see which: {who}"
-    if planned is not None and not do.urgent and not _is_silent(do) and do.summary not in planned:
+    if planned is not None and not do.urgent and not _is_silent(do) and do.id not in planned:
         return f"the cluster differs from the simulation. The next step was not in the plan: {do.summary}"
-    return ""
+    return None
 
 
 def after_reading(

@@ -4,6 +4,8 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+import orjson
+
 from quorate.engine.group_view import GroupView
 from quorate.engine.view import SetView
 from quorate.kube import Obj
@@ -81,10 +83,15 @@ class Done:
 
 @dataclass(frozen=True, slots=True)
 class StepId:
-    """What a step does to which object. `verb` is also the reason of its Kubernetes Event, e.g. "EvictPod"."""
+    """The identity of a step: the same in the simulation and in the cluster. The user's consent is to these.
+
+    verb     also the reason of its Kubernetes Event, e.g. "EvictPod"
+    detail   tells steps with the same verb and object apart
+    """
 
     verb: str
     ref: ObjectRef
+    detail: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,6 +106,7 @@ class Do:
     before      the object that it patches, whose field managers get their fields back
     is_retried  it is sent again for a while also if the server forbids it
     irreversible   why no abort can undo it, for the plan; None if one can
+    step    its identity, if that is not its request: a partition and a deletion may both update the same pod
     """
 
     summary: str
@@ -113,10 +121,15 @@ class Do:
     is_retried: bool = False
     before: Obj | None = field(default=None, kw_only=True, compare=False, repr=False)
     irreversible: str | None = None
+    step: StepId | None = None
 
     @property
     def id(self) -> StepId:
-        return StepId(type(self.action).__name__ + self.action.ref.kind, self.action.ref)
+        if self.step is not None:
+            return self.step
+        action = self.action
+        detail = orjson.dumps(action.body, option=orjson.OPT_SORT_KEYS).decode() if isinstance(action, Patch) else None
+        return StepId(type(action).__name__ + action.ref.kind, action.ref, detail)
 
     @classmethod
     def patch(cls, summary: str, obj: Obj, body: Obj, **more: Any) -> "Do":
@@ -150,7 +163,7 @@ class SwitchOver:
     application: Application
     leader: str
     target: str
-    way_on: str = field(default="", kw_only=True)
+    remediation: str = field(default="", kw_only=True)
     """What the user can do if it fails, unless that is to restart the leader without a switchover."""
     where: str = ""
 

@@ -13,8 +13,8 @@ from typing import Any
 from quorate.change.crashes import crash_of
 from quorate.change.rebind import Found, set_policy, volume_ref
 from quorate.engine import record
-from quorate.engine.gate import Gate
 from quorate.engine.group_view import GroupView
+from quorate.engine.restarts import Restarts
 from quorate.engine.steps import Act, Ask, Decision, Do, Done, Machine, Read, Stop, SwitchOver, Wait
 from quorate.engine.switchover import member_of, variables_of
 from quorate.engine.view import SetView
@@ -286,16 +286,16 @@ class MemberChange:
         return self._next_member()
 
     def _hand_over(self) -> SwitchOver | Wait | Stop | None:
-        way_on = f"{self.name} was not removed. Move the leadership to a member that stays, then resume"
+        remediation = f"{self.name} was not removed. Move the leadership to a member that stays, then resume"
         leaving = [name for n, name in enumerate(self.view.members.values()) if n >= self.change.replicas]
         # The votes were counted above: what matters is the group after the removal.
         ignored = [*self._ignored, "no-failure-tolerance"]
-        step = Gate(self.view, self.group, WITHIN, pending=leaving, ignored=ignored).before_restart(self.name)
+        step = Restarts(self.view, self.group, WITHIN, pending=leaving, ignored=ignored).before_restart(self.name)
         if isinstance(step, SwitchOver):
-            return replace(step, way_on=way_on)
+            return replace(step, remediation=remediation)
         if isinstance(step, Wait):
             return replace(step, hint=f"see {_status(self.view)}")
-        return Stop(f"no member can take over from {self.name}\n{way_on}") if self.member is self.leader else None
+        return Stop(f"no member can take over from {self.name}\n{remediation}") if self.member is self.leader else None
 
     def _add(self) -> Step:
         if not self.is_scaled:

@@ -4,9 +4,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from quorate.diagnose.fixing.plan import CONDITION_TEXTS, Plan, PlanStep, StepResult, diff, find_drift, is_met
-from quorate.engine import gate as restarts
 from quorate.engine.group_view import READ, GroupReader, GroupView
-from quorate.engine.runner import CONFLICT, TEMPORARY, Event, Show, run
+from quorate.engine.restarts import Restarts
+from quorate.engine.runner import CONFLICT, TEMPORARY, Event, Show, run_steps
 from quorate.engine.steps import Do, Done, Stop, SwitchOver, Wait
 from quorate.engine.view import SetView
 from quorate.kube import Obj
@@ -81,7 +81,7 @@ class FixSteps:
             show(event)
 
         groups = GroupReader(self._writer, self._members)
-        return run(self._decide, self._writer, "", "", on_event, read=lambda *_: None, groups=groups)
+        return run_steps(self._decide, lambda: None, self._writer, on_event, groups)
 
     def results(self, previews: Sequence[StepResult], failure: str) -> Iterator[StepResult]:
         """Yield what has become of each step. `failure` is why the run has ended, if it did so early."""
@@ -194,7 +194,7 @@ class FixSteps:
         if any(map(needs_answers, groups)) and (reason := _bypasses_gate(disruption)):
             return Clearance(blocker=reason)
         steps = (self._before_restart(action.ref, application, group) for application, group in groups.items())
-        return Clearance(note=decision.reason or None, first=next(filter(None, steps), None))
+        return Clearance(note=decision.reason or None, first=next((step for step in steps if step), None))
 
     def _before_restart(
         self, ref: ObjectRef, application: Application, group: GroupView
@@ -202,8 +202,8 @@ class FixSteps:
         if ref.kind != "Pod" or not (group.status and has_answers(group.status)):
             return None
         pending = [step.action.ref.name for step in self._plan.steps[self._done :]]
-        step = restarts.Gate(self._view(application), group, self._timeout, pending=pending).before_restart(ref.name)
-        return replace(step, way_on=f"{ref.name} was not restarted") if isinstance(step, SwitchOver) else step
+        step = Restarts(self._view(application), group, self._timeout, pending=pending).before_restart(ref.name)
+        return replace(step, remediation=f"{ref.name} was not restarted") if isinstance(step, SwitchOver) else step
 
     def _ask(self, application: Application) -> GroupView:
         reader = GroupReader(self._writer, self._members, application=application)

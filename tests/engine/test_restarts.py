@@ -14,8 +14,8 @@ from tests.change.test_rollout import copy_of, images, update
 from quorate.change import resize, rollout
 from quorate.change.rollout import Plan
 from quorate.change.trial import rehearse_change
-from quorate.engine.gate import DNS_SECONDS, Gate
 from quorate.engine.group_view import GroupReader
+from quorate.engine.restarts import DNS_SECONDS, Restarts
 from quorate.engine.steps import Done, Stop, SwitchOver
 from quorate.kube.clock import SECOND
 from quorate.software.queries import Peer
@@ -203,7 +203,7 @@ def test_a_resize_hands_over_too() -> None:
 
 
 def verdict(group: Group, pod: str, seen: Any = None, **fields: Any) -> str:
-    step = Gate(view(group.world), seen or group.read(), SECOND, **fields).before_restart(pod)
+    step = Restarts(view(group.world), seen or group.read(), SECOND, **fields).before_restart(pod)
     if isinstance(step, SwitchOver):
         return f"to {step.target}"
     return step.reason if isinstance(step, Stop) else step.detail if step else "go"
@@ -280,7 +280,7 @@ def test_the_simulation_has_the_live_leader_and_moves_its_label() -> None:
     copy = copy_of(with_budget(group.world, {"role": "primary"}, 1))
     tried = rehearse_change(copy, "shop", "db", UPDATE, rollout.MACHINE, group.read())
     assert (type(tried.result), tried.restarted) == (Done, ("db-1", "db-0", "db-2"))
-    assert "switch over from db-2 to db-0" in tried.planned
+    assert "switch over from db-2 to db-0" in [event.text for event in tried.events]
 
 
 def test_an_image_that_is_not_recognised_is_asked_like_the_old_one() -> None:

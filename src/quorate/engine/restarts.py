@@ -12,9 +12,8 @@ from quorate.kube.budgets import refusal
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.objects import name_of
 from quorate.kube.pod import available_at
-from quorate.model import gate
 from quorate.model.command import get, quorate
-from quorate.model.gate import NO_TOLERANCE, NOT_ASKED, OUTAGE, Blocker
+from quorate.model.gate import NO_TOLERANCE, NOT_ASKED, OUTAGE, Blocker, Gate
 from quorate.model.status.group import GroupStatus, MemberStatus
 
 DNS_SECONDS = 35
@@ -33,7 +32,7 @@ IGNORABLE = (
 
 
 @dataclass(frozen=True, slots=True)
-class Gate:
+class Restarts:
     """Turns what the gate says about the pods of one workload into steps.
 
     within       how long each wait may take
@@ -108,9 +107,9 @@ class Gate:
         options = " ".join(f"--ignore-problem {id}" for id in ids)
         return f"{see}; to go on although writes may fail during each restart, add {options}"
 
-    def _gate(self, status: GroupStatus) -> gate.Gate:
+    def _gate(self, status: GroupStatus) -> Gate:
         """The plan has named an outage that no order avoids, and `ask_first` has decided whether readiness is enough."""
-        return gate.Gate(
+        return Gate(
             status,
             ignored=(*self.ignored, OUTAGE, NOT_ASKED),
             pending=self.pending,
