@@ -31,7 +31,7 @@ from quorate.kube.clock import MINUTE
 from quorate.kube.objects import labels_of, name_of
 from quorate.kube.pod import claim_names, phase
 from quorate.kube.stateful_sets import CLAIMS, STATEFULSETS
-from quorate.model.claim_usage import KEPT, claims_of
+from quorate.model.storage.claim_usage import KEPT, claims_of
 from quorate.model.upgrades.renames import renames_among
 from quorate.simulator.world import World, create_world, world_from_bytes
 from quorate.simulator.world_config import WorldConfig

@@ -25,10 +25,10 @@ from quorate.kube.claims import PROVISIONED_BY
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.kube.times import time_text
 from quorate.kube.volume_snapshots import CLASSES, CONTENTS, SNAPSHOTS, is_ready
-from quorate.model.claim_usage import CLAIMS, VOLUMES, Claim, claims_of
 from quorate.model.command import KubeconfigOptions
 from quorate.model.evidence import Evidence
 from quorate.model.fix import new_object
+from quorate.model.storage.claim_usage import CLAIMS, VOLUMES, Claim, claims_of
 from quorate.simulator.world import World, create_world, world_from_bytes
 from quorate.simulator.world_config import WorldConfig
 

@@ -32,8 +32,8 @@ from quorate.engine.steps import Begin, Do, Done, Stop, Wait
 from quorate.kube.claims import affinity_expressions, storage_class_name
 from quorate.kube.clock import MINUTE
 from quorate.kube.objects import name_of, with_metadata
-from quorate.model.claim_usage import KEPT
 from quorate.model.fix import Create
+from quorate.model.storage.claim_usage import KEPT
 from quorate.simulator.nodes.csi.driver import FAULT
 
 Obj = dict[str, Any]

@@ -17,7 +17,7 @@ from quorate.change.scale import steps
 from quorate.cli.main import main
 from quorate.engine.steps import Done, Stop
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.model.claim_usage import KEPT
+from quorate.model.storage.claim_usage import KEPT
 from quorate.software.queries import Peer
 from quorate.testing import Cluster
 

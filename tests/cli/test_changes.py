@@ -15,8 +15,8 @@ from quorate.change.trial import causes_of
 from quorate.cli.main import main
 from quorate.engine.report import ChangePrinter
 from quorate.engine.user_checks import UserChecks
-from quorate.model.claim_usage import DELETE_AFTER
 from quorate.model.fix import ObjectRef
+from quorate.model.storage.claim_usage import DELETE_AFTER
 from quorate.sources.cluster.connect import connect
 from quorate.testing import Cluster
 from quorate.watch.watching import Watcher, WatchOptions

@@ -25,7 +25,7 @@ from quorate.kube.clock import MINUTE
 from quorate.kube.errors import StatusError
 from quorate.kube.objects import without
 from quorate.kube.stateful_sets import STATEFULSETS
-from quorate.model.claim_usage import COPY_OF, EMPTY_AT
+from quorate.model.storage.claim_usage import COPY_OF, EMPTY_AT
 from quorate.simulator.apiserver.negotiate import Body
 from quorate.simulator.world import World, create_world
 from quorate.simulator.world_config import WorldConfig

@@ -21,10 +21,10 @@ from quorate.kube.objects import field_at, finalizers_of, is_terminating, labels
 from quorate.kube.pod import claim_names
 from quorate.kube.stateful_sets import claim_name, claim_templates, ordinals, parse_pod_name, template_names
 from quorate.model.application import Application
-from quorate.model.claim_usage import DELETED, TEMPLATE_GONE, WORKLOADS, claims_of, marked_until
 from quorate.model.command import get, quorate
 from quorate.model.fix import Create
 from quorate.model.not_judged import with_shown_names
+from quorate.model.storage.claim_usage import DELETED, TEMPLATE_GONE, WORKLOADS, claims_of, marked_until
 from quorate.model.workload import Workload
 from quorate.sources.cluster.writer import ClusterWriter
 

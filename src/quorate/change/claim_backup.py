@@ -19,12 +19,12 @@ from quorate.kube.pod import claim_names, is_finished
 from quorate.kube.stateful_sets import PODS
 from quorate.kube.times import time_text
 from quorate.kube.volume_snapshots import GROUP, KIND, SNAPSHOTS, bound_content
-from quorate.model.claim_usage import EVENTS, Claim
 from quorate.model.command import describe
 from quorate.model.events import about_of
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Create, ObjectRef
 from quorate.model.redaction import sanitize
+from quorate.model.storage.claim_usage import EVENTS, Claim
 from quorate.sources.cluster.writer import ClusterWriter
 
 SAVED_CLAIM = "quorate.dev/claim"

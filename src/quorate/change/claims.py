@@ -26,7 +26,6 @@ from quorate.kube.pod import is_terminating
 from quorate.kube.stateful_sets import CLAIMS, PODS, RECORD_LABEL
 from quorate.kube.times import optional_time_text, time_text
 from quorate.kube.volume_snapshots import CLASSES, SNAPSHOTS, is_default
-from quorate.model.claim_usage import DELETE_AFTER, DELETED, EVENTS, KEPT, VELERO, VOLUMES, WORKLOADS, Claim, claims_of
 from quorate.model.command import NO_CLUSTER, KubeconfigOptions, describe, kubectl, quorate
 from quorate.model.evidence import FORBIDDEN, Evidence, UnreadResource
 from quorate.model.evidence_time import latest_time
@@ -35,6 +34,17 @@ from quorate.model.fix import Delete, ObjectRef
 from quorate.model.kubectl import commands_for
 from quorate.model.not_judged import with_shown_names
 from quorate.model.redaction import sanitize
+from quorate.model.storage.claim_usage import (
+    DELETE_AFTER,
+    DELETED,
+    EVENTS,
+    KEPT,
+    VELERO,
+    VOLUMES,
+    WORKLOADS,
+    Claim,
+    claims_of,
+)
 from quorate.model.upgrades.renames import renames_among
 from quorate.report.output import progress
 from quorate.sources.cluster.reader import check_namespace

@@ -12,11 +12,11 @@ from quorate.kube.indexer import key_of
 from quorate.kube.objects import name_of, status_of
 from quorate.kube.times import human_duration, optional_time_text, parse_time
 from quorate.kube.volume_snapshots import SNAPSHOTS
-from quorate.model.claim_usage import KEPT, WORKLOADS, Claim, claims_of, released_volumes
 from quorate.model.command import quorate
 from quorate.model.evidence import Evidence
 from quorate.model.not_judged import with_shown_names
 from quorate.model.redaction import sanitize
+from quorate.model.storage.claim_usage import KEPT, WORKLOADS, Claim, claims_of, released_volumes
 from quorate.model.upgrades.renames import renames_among
 from quorate.report.document import Block, Document, Gap, Paragraph, code, table
 from quorate.report.formats import Formats

@@ -20,12 +20,12 @@ from quorate.kube.clock import Duration
 from quorate.kube.objects import is_terminating, labels_of, name_of, namespace_of, uid_of
 from quorate.kube.times import time_text
 from quorate.kube.volume_snapshots import SNAPSHOTS
-from quorate.model.claim_usage import Claim
 from quorate.model.command import quorate
 from quorate.model.external_owners import helm_release
 from quorate.model.fix import Create, ObjectRef
 from quorate.model.kubectl import commands_for
 from quorate.model.not_judged import with_shown_names
+from quorate.model.storage.claim_usage import Claim
 from quorate.model.target import TargetError
 from quorate.report.document import Paragraph, Span
 from quorate.sources.cluster.connection import RequestError

@@ -60,10 +60,10 @@ from quorate.kube.quantity import compare, value
 from quorate.kube.selectors import node_selector_matches
 from quorate.kube.stateful_sets import min_ready_seconds, pod_name, template_names
 from quorate.kube.volume_snapshots import GROUP, KIND, SNAPSHOTS
-from quorate.model.claim_usage import COPY_OF, STAGED
 from quorate.model.command import get, quorate
 from quorate.model.events import created_at, deleted_at
 from quorate.model.fix import Create, ObjectRef
+from quorate.model.storage.claim_usage import COPY_OF, STAGED
 
 RSYNC, CLONE, SNAPSHOT, REBUILD = "rsync", "clone", "snapshot", "rebuild"
 DISCARD = "discard"

@@ -34,9 +34,9 @@ from quorate.kube.objects import (
 )
 from quorate.kube.pod import claim_names, grace_period, is_finished, node_of
 from quorate.kube.stateful_sets import HELD as HELD
-from quorate.model.claim_usage import EMPTY_AT, KEPT, came_with_data
 from quorate.model.command import describe
 from quorate.model.fix import Create, ObjectRef
+from quorate.model.storage.claim_usage import EMPTY_AT, KEPT, came_with_data
 
 RESYNC = "quorate.dev/resync"
 NOT_COPIED = (

@@ -12,7 +12,7 @@ from quorate.kube.pod import container_statuses, is_terminating, phase
 from quorate.kube.selectors import node_selector_matches
 from quorate.kube.times import parse_time
 from quorate.model.application import Application
-from quorate.model.claim_usage import COPY_OF
+from quorate.model.storage.claim_usage import COPY_OF
 from quorate.model.storage.directories import keeps_data
 from quorate.model.workload import Workload, claims_of
 from quorate.simulator.nodes.simulated.annotations import BUSY, DOWN, FROZEN, HUNG, NETWORK

@@ -8,8 +8,8 @@ from quorate.checks.scope import scopes_of
 from quorate.kube import Obj
 from quorate.kube.claims import BIND_COMPLETED, BOUND_BY_CONTROLLER
 from quorate.kube.times import parse_time
-from quorate.model.claim_usage import DELETE_AFTER, claims_of
 from quorate.model.evidence import Evidence
+from quorate.model.storage.claim_usage import DELETE_AFTER, claims_of
 from quorate.model.upgrades.renames import renames_among
 
 LONG_AGO, TODAY = "2026-01-01T00:00:00Z", "2026-03-01T00:00:00Z"

@@ -23,12 +23,12 @@ from quorate.kube.claims import annotation, volume_name
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.kube.objects import is_terminating, name_of
 from quorate.kube.stateful_sets import ordinals, pod_name, template_names
-from quorate.model.claim_usage import KEPT
 from quorate.model.command import describe, quorate
 from quorate.model.gate import why_not_in_sync
 from quorate.model.replication import majority
 from quorate.model.status.calls import status_section
 from quorate.model.status.group import GroupStatus, MemberStatus
+from quorate.model.storage.claim_usage import KEPT
 from quorate.model.wording import plural
 from quorate.software.queries import Peer, Scaling, ScalingStep
 

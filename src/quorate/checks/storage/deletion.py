@@ -34,7 +34,12 @@ from quorate.kube.pod import is_terminating
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.kube.volume_snapshots import SNAPSHOTS
-from quorate.model.claim_usage import (
+from quorate.model.command import quorate
+from quorate.model.events import created_at, deleted_at, instant
+from quorate.model.finding import Finding, Observed, Simulated, refuted
+from quorate.model.fix import Edit, Fix, Manual, ObjectRef, edit
+from quorate.model.operators.fixes import as_resource_fix
+from quorate.model.storage.claim_usage import (
     DELETE_AFTER,
     DELETED,
     TEMPLATE_GONE,
@@ -43,11 +48,6 @@ from quorate.model.claim_usage import (
     marked_until,
     released_volumes,
 )
-from quorate.model.command import quorate
-from quorate.model.events import created_at, deleted_at, instant
-from quorate.model.finding import Finding, Observed, Simulated, refuted
-from quorate.model.fix import Edit, Fix, Manual, ObjectRef, edit
-from quorate.model.operators.fixes import as_resource_fix
 from quorate.model.upgrades.pruning import RETENTION, is_protected
 from quorate.model.upgrades.renames import Rename, renames_among
 from quorate.model.wording import join_words, plural, verb

@@ -19,7 +19,7 @@ from quorate.kube.suggestions import nearest
 from quorate.model.command import Command, kubectl, placeholder
 from quorate.model.events import created_at, instant
 from quorate.model.fix import Fix, ObjectRef, ProposedStep
-from quorate.model.operator_status import complaints
+from quorate.model.operators.status import complaints
 from quorate.model.unknown_fields import LINE_BREAK
 from quorate.software.servers import by_name
 

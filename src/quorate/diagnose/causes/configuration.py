@@ -40,7 +40,7 @@ from quorate.model.components import operator_down
 from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch, Step, set_env
 from quorate.model.logs.messages import LogMessage
-from quorate.model.operator_status import complaints
+from quorate.model.operators.status import complaints
 from quorate.model.pod_state import PodState
 from quorate.model.redaction import may_be_secret
 from quorate.model.unknown_fields import is_from_text

@@ -22,12 +22,12 @@ from quorate.kube.claims import is_growing, requested_storage
 from quorate.kube.clock import DAY, SECOND
 from quorate.kube.objects import WORKLOADS, label_of, name_of, status_of
 from quorate.kube.pod import claim_names
-from quorate.model.claim_usage import claims_of
 from quorate.model.command import kubectl, placeholder
 from quorate.model.events import created_at
 from quorate.model.evidence import Evidence, remembered
 from quorate.model.fix import Fix, ObjectRef, Remedy, patch_container, set_env
 from quorate.model.logs.messages import messages_of
+from quorate.model.storage.claim_usage import claims_of
 from quorate.model.upgrades.renames import Rename, renames_among
 from quorate.software.configuration import has_pattern
 from quorate.software.entry import catalogue

@@ -15,7 +15,7 @@ from quorate.model.command import get
 from quorate.model.components import component_down
 from quorate.model.events import created_at
 from quorate.model.fix import Fix, ObjectRef, Patch
-from quorate.model.operator_status import complaints
+from quorate.model.operators.status import complaints
 from quorate.model.unknown_fields import is_from_text
 
 CLASSES = "ingressclasses.networking.k8s.io"

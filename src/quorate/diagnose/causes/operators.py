@@ -33,7 +33,7 @@ from quorate.model.command import Command, command, get, grep, kubectl, logs
 from quorate.model.events import COMPONENT, created_at
 from quorate.model.external_owners import OWN_MANAGERS, SYSTEM_MANAGERS, is_person, owner_of_object
 from quorate.model.fix import Fix, ObjectRef
-from quorate.model.operator_status import complaints, is_custom
+from quorate.model.operators.status import complaints, is_custom
 from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import some
 

@@ -13,7 +13,7 @@ from quorate.kube.quantity import compare
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches, text
 from quorate.model.evidence import Evidence
-from quorate.model.operator_status import complaints
+from quorate.model.operators.status import complaints
 from quorate.model.target import built_in_resource
 
 _FIELD = lazy_regex(r"^(\w+?)(?:Refs?|References?|Name)$")

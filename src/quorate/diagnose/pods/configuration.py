@@ -13,7 +13,7 @@ from quorate.kube.pod import condition
 from quorate.model.events import created_at, transition_at
 from quorate.model.evidence import Evidence
 from quorate.model.external_owners import managed_fields_of
-from quorate.model.operator_status import complaints
+from quorate.model.operators.status import complaints
 
 RESOURCES = {"ConfigMap": "configmaps", "Secret": "secrets"}
 

@@ -18,7 +18,7 @@ from quorate.model.application import Application
 from quorate.model.discovery import namespace_in
 from quorate.model.evidence import Evidence, remembered
 from quorate.model.fix import ObjectRef
-from quorate.model.operator_status import complaints
+from quorate.model.operators.status import complaints
 from quorate.model.replication import depends_on_config_maps
 from quorate.model.status.answers import Outcome
 from quorate.model.status.calls import status_section

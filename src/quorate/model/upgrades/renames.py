@@ -13,10 +13,10 @@ from quorate.kube.indexer import key_of
 from quorate.kube.objects import labels_of, name_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.stateful_sets import parse_pod_name
-from quorate.model.claim_usage import DELETED, EMPTY_AT, TEMPLATE_GONE, Claim, began_at, came_with_data
 from quorate.model.command import Command, get, quorate
 from quorate.model.events import created_at
 from quorate.model.fix import Fix, Manual
+from quorate.model.storage.claim_usage import DELETED, EMPTY_AT, TEMPLATE_GONE, Claim, began_at, came_with_data
 from quorate.model.wording import join_words
 
 RELEASE_LABELS = ("app.kubernetes.io/instance", "release")

@@ -10,7 +10,7 @@ from quorate.kube.objects import name_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import time_text
 from quorate.model.logs.quoted_errors import is_known
-from quorate.model.operator_status import complaints, is_custom
+from quorate.model.operators.status import complaints, is_custom
 from quorate.model.unknown_fields import UNKNOWN_EXIT_CODE, UNKNOWN_GROUP, UNNAMED
 from quorate.sources.kubectl_text.fields import (
     before,

@@ -7,7 +7,7 @@ from quorate.kube import Obj
 from quorate.kube.objects import name_of, namespace_of, status_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.logs.quoted_errors import COMPLAINT, complaining_lines, is_known, message_within
-from quorate.model.operator_status import complaints
+from quorate.model.operators.status import complaints
 from quorate.model.unknown_fields import CLIENT, OF_NO_POD, UNNAMED
 from quorate.software.servers import client_programs
 from quorate.sources.kubectl_text.blocks import LOG_LINE, Block

@@ -12,7 +12,7 @@ from quorate.kube.objects import name_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.well_formed import well_formed
 from quorate.model.logs.quoted_errors import is_known
-from quorate.model.operator_status import complaints
+from quorate.model.operators.status import complaints
 from quorate.model.unknown_fields import UNNAMED
 from quorate.sources.dump.documents import unfold
 from quorate.sources.kubectl_text.blocks import LOG_MARK, Block, blocks, printing_time
