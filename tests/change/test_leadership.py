@@ -238,7 +238,7 @@ def test_a_diagnosis_leaves_the_pods_to_a_rollout_that_was_killed() -> None:
     request = DiagnosisRequest(((Target("StatefulSet", NAME, NAMESPACE), None),), NAMESPACE)
     [finding] = diagnose_world(world, request).diagnoses[0].findings
     assert finding.cause == "change-unfinished"
-    assert "quorate rollout pause statefulset/db -n shop" in finding.advice.title
+    assert "quorate rollout pause statefulset/db -n shop" in finding.advice.risk
 
 
 def test_who_leads_by_a_lease_or_the_lock_of_patroni() -> None:

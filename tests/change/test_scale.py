@@ -105,7 +105,7 @@ def test_it_can_be_killed_after_every_write_and_command(replicas: int, begin: An
         assert set(old) <= set(volumes(group))
         sizes.append(settled_size(group))
     # An abort keeps a member until it is removed, and takes a new one out until its turn has ended.
-    aborted = {2: [3, 3, 3, 2, 2, 2, 2, 2, 2], 4: [3, 3, 3, 3, 3, 4, 4]}
+    aborted = {2: [3, 3, 3, 2, 2, 2, 2, 2, 2, 2], 4: [3, 3, 3, 3, 3, 4, 4]}
     assert sizes == (aborted[replicas] if begin else [replicas] * len(aborted[replicas]))
 
 

@@ -8,6 +8,7 @@ from functools import partial
 from quorate.change import drain, permissions
 from quorate.change.drain import KIND, Drain, DrainOptions, Left, Record, record_of
 from quorate.change.drain_plan import Place, Plan, make_plan, try_on_server
+from quorate.engine.failing_members import check_failing_members
 from quorate.engine.group_view import SETS
 from quorate.engine.lock import LockedError
 from quorate.engine.report import ChangePrinter
@@ -19,7 +20,7 @@ from quorate.errors import UsageError
 from quorate.inputs.given import Input
 from quorate.kube.budgets import BUDGETS
 from quorate.kube.claims import CLAIMS, VOLUMES
-from quorate.kube.objects import name_of
+from quorate.kube.objects import name_of, uid_of
 from quorate.kube.times import time_text
 from quorate.model.command import Command, kubectl, quorate
 from quorate.model.evidence import Evidence
@@ -158,6 +159,8 @@ class LiveDrain:
             self._show_plan(plan)
             raise RefusedError(_cannot_evict(plan))
         run = plan.drain
+        members = [pod for pod in run.planned if run.evictions[uid_of(pod)]]
+        check_failing_members(self.given.cluster, self.writer, members, run.record.options.ignore_problem)
         return Proposal(partial(self._show_plan, plan), partial(self._run, run), locks=run.record.workloads)
 
     def _run(self, run: Drain, show: Show) -> Done | Stop:

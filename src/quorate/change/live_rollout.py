@@ -13,6 +13,7 @@ from quorate.change.live import LiveChange
 from quorate.change.revisions import Revisions
 from quorate.change.rollout import Plan, change_of
 from quorate.change.trial import causes_of, hold, send_first
+from quorate.engine.failing_members import check_failing_members
 from quorate.engine.first_answers import FirstAnswers, MemberOptions, Recorded, check_group
 from quorate.engine.record import kind_of
 from quorate.engine.restarts import UNSUPPORTED_VERSION
@@ -124,6 +125,8 @@ def _begin(change: LiveChange, start: _Start, judge: Judge, options: RolloutOpti
     assert view.obj is not None
     first = change.ask_first(options, pods=[view.members[i] for i in start.members])
     check_group(view, first.group, options.ignore_problem)
+    pods = [view.pods[i] for i in start.members if i in view.pods]
+    check_failing_members(change.cluster, change.writer, pods, options.ignore_problem)
     fields = {**options.plan_fields(), **first.fields}
     plan = Plan(stop_at=start.updated + 1 if options.canary else -1, committed=options.committed, **fields)
     notes = (

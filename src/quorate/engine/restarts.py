@@ -19,6 +19,7 @@ from quorate.model.status.group import GroupStatus, MemberStatus
 DNS_SECONDS = 35
 """Until a pod has been ready for so long, peers and clients may get the address of its predecessor. CoreDNS caches for 30 s."""
 UNSUPPORTED_VERSION = "unsupported-version"
+UNREPLICATED_WRITES = "unreplicated-writes"
 IGNORABLE = (
     "quota-full",
     "writes-refused",
@@ -27,8 +28,9 @@ IGNORABLE = (
     "member-missing",
     NO_TOLERANCE,
     UNSUPPORTED_VERSION,
+    UNREPLICATED_WRITES,
 )
-"""For --ignore-problem. They may last for ever, or until the change is complete, while all members have all data."""
+"""For --ignore-problem. They may last for ever, or until the change is complete."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -284,7 +284,7 @@ def fix(
         plan = plan_fix(before.evidence, diagnosis, target.writer, request.remedy, request.values, about)
     except (RemedyError, RequestError) as error:
         return replace(result, message=str(error))
-    result = _carry_out(target, request, console, replace(result, fix=plan), _touched_workloads(before.evidence, plan))
+    result = _carry_out(target, request, console, replace(result, fix=plan), before.evidence)
     return _verify(target, _only(request, before.diagnoses), result) if result.state == "done" else result
 
 
@@ -309,12 +309,14 @@ def _only(request: FixRequest, diagnoses: Iterable[Diagnosis]) -> FixRequest:
 
 
 def _carry_out(
-    target: FixTarget, request: FixRequest, console: FixConsole, result: FixResult, locks: Sequence[ObjectRef]
+    target: FixTarget, request: FixRequest, console: FixConsole, result: FixResult, evidence: Evidence
 ) -> FixResult:
     """Take the plan of the result through a session of the engine."""
     plan = result.fix
     assert plan is not None
-    steps = FixSteps(plan, target.writer, target.members if request.diagnosis_request.ask else None, request.within)
+    members = target.members if request.diagnosis_request.ask else None
+    steps = FixSteps(plan, target.writer, members, evidence.logs, request.within)
+    locks = _touched_workloads(evidence, plan)
     session = Session("fix", locks[:1] or [plan.steps[0].action.ref], target.writer, console)
 
     def simulate() -> Proposal:

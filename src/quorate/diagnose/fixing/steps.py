@@ -20,7 +20,7 @@ from quorate.model.application import Application
 from quorate.model.command import quorate
 from quorate.model.discovery import application_of
 from quorate.model.disruption import WITH_PODS, Disruption, disruptions_in
-from quorate.model.evidence import Evidence, collect
+from quorate.model.evidence import Evidence, LogSource, collect
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
 from quorate.model.gate import NOT_ASKED, gate, has_answers, needs_answers
 from quorate.model.wording import join_words
@@ -49,15 +49,19 @@ class FixSteps:
     """Previews and runs one plan.
 
     members   None with --no-exec
+    logs      those of the diagnosis, which show whether a failing member is ahead of its group
     timeout   for each wait
     notes     what the gate has remarked in the preview
     """
 
-    def __init__(self, plan: Plan, writer: ClusterWriter, members: Members | None, timeout: Duration) -> None:
+    def __init__(
+        self, plan: Plan, writer: ClusterWriter, members: Members | None, logs: LogSource, timeout: Duration
+    ) -> None:
         self.notes: list[str] = []
         self._plan = plan
         self._writer = writer
         self._members = members
+        self._logs = logs
         self._timeout = timeout
         self._done = 0
         self._is_unanswered = False
@@ -185,7 +189,7 @@ class FixSteps:
             if group.status
             for member in group.status.members
         }
-        evidence = replace(evidence, answers=answers)
+        evidence = replace(evidence, answers=answers, logs=self._logs)
         decision = gate(evidence, [action], ignored=(NOT_ASKED,))
         if not decision:
             return Clearance(blocker=decision.reason)

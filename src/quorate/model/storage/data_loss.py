@@ -36,7 +36,7 @@ def decisions(evidence: Evidence, actions: Sequence[Action]) -> Iterator[Decisio
         for stopped in disruption.pods:
             yield from _released_claims(evidence, stopped)
             if not _is_scale_down(disruption):  # To stop a member is the way to keep its data as it is.
-                yield _may_restart(evidence, stopped)
+                yield may_restart(evidence, stopped)
 
 
 def _deleted_object(evidence: Evidence, action: Action) -> Obj | None:
@@ -131,8 +131,8 @@ def _is_scale_down(disruption: Disruption) -> bool:
     return isinstance(action, Patch) and value_at(action.body, ("spec", "replicas")) is not None
 
 
-def _may_restart(evidence: Evidence, pod: Obj) -> Decision:
-    """A failing pod takes nothing from the quorum, but its restart can still cost writes."""
+def may_restart(evidence: Evidence, pod: Obj) -> Decision:
+    """Decide whether a failing pod may be restarted. That takes nothing from the quorum, but can still cost writes."""
     application = None if is_healthy(pod) else application_of(evidence, pod)
     if application is None or not application.holds_data:
         return Decision(True)
