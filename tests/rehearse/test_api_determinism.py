@@ -7,7 +7,7 @@ from pathlib import Path
 
 import orjson
 import yaml
-from hypothesis import given, settings
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from quorate.drills.deploy import DeployedWorld, deploy
@@ -20,6 +20,7 @@ from quorate.drills.steps import delete_blocking_pods
 from quorate.drills.trial import NO_RECORDING, Recording
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
+from quorate.kube.objects import condition_of
 from quorate.model.manifests import Manifest
 from quorate.rehearse.api import rehearse_manifests
 from quorate.rehearse.report.formats import report_data
@@ -106,10 +107,11 @@ TROUBLE = st.one_of(
     st.tuples(st.just("wait"), st.integers(1, 400), st.none()),
 )
 
+DEADLOCK = [("scale", 4, None), ("wait", 100, None), ("delete", 0, 30), ("delete", 1, 30)]
 
-@settings(max_examples=25, deadline=None)
-@given(st.booleans(), st.lists(TROUBLE, max_size=8))
-def test_the_world_converges_when_faults_stop(ordered: bool, troubles) -> None:
+
+def after_troubles(troubles, *, ordered: bool):
+    """Return the world and its etcd, five minutes after the nodes and the StatefulSet were restored."""
     world, (application,) = deployed(ordered).checkpoint.load()
     client = world.client("trouble", "trouble")
     for verb, what, how in troubles:
@@ -124,8 +126,49 @@ def test_the_world_converges_when_faults_stop(ordered: bool, troubles) -> None:
     template = {"metadata": {"annotations": {"rehearsal.quorate.dev/revision": None}}}
     client.patch("statefulsets.apps", "default", "etcd", {"spec": {"replicas": 3, "template": template}})
     world.run_for(5 * MINUTE)
+    return world, application
+
+
+def is_deadlocked(application) -> bool:
+    """Whether a surplus pod keeps a member out of the zone of its volume."""
+    pods = application.member_pods()
+    messages = [(condition_of(pod, "PodScheduled") or {}).get("message", "") for pod in pods.values()]
+    return "etcd-3" in pods and any("topology spread constraints" in message for message in messages)
+
+
+def test_ordered_pods_that_must_be_spread_can_deadlock() -> None:
+    """etcd-3 is in the zone of etcd-0's volume, so maxSkew admits etcd-0 only if etcd-3 goes or etcd-1 returns.
+
+    Under OrderedReady, Kubernetes does neither before etcd-0 is ready.
+    """
+    _, ordered = after_troubles(DEADLOCK, ordered=True)
+    _, parallel = after_troubles(DEADLOCK, ordered=False)
+    assert is_deadlocked(ordered)
+    assert parallel.all_serving()
+
+
+@settings(max_examples=25, deadline=None)
+@given(st.booleans(), st.lists(TROUBLE, max_size=8))
+@example(True, DEADLOCK)
+@example(
+    True,
+    [
+        ("scale", 4, None),
+        ("update", "bad", None),
+        ("wait", 100, None),
+        ("delete", 0, 0),
+        ("wait", 9, None),
+        ("delete", 1, 0),
+        ("delete", 2, 0),
+    ],
+)
+def test_the_world_converges_when_faults_stop(ordered: bool, troubles) -> None:
+    world, application = after_troubles(troubles, ordered=ordered)
     # The broken pods of a bad update may have to go by hand.
     delete_blocking_pods(DrillRunner(world, application), "1m")
+    if ordered and is_deadlocked(application):
+        world.client().delete("pods", "default", "etcd-3")
+        delete_blocking_pods(DrillRunner(world, application), "5m")
     assert world.run_until(lambda: application.all_serving(), 20 * MINUTE)
     found = world.reader.get("statefulsets.apps", "default", "etcd")
     assert found["status"]["observedGeneration"] == found["metadata"]["generation"]
