@@ -2,11 +2,14 @@
 # docker run --rm -v "$PWD:/work:ro" quorate audit .
 # docker run --rm -v "$PWD:/work" --user "$(id -u)" -p 6443:6443 quorate sim up --port 6443 --listen 0.0.0.0
 FROM docker.io/library/python:3.12-slim AS build
-COPY pyproject.toml requirements.lock README.md LICENSE /source/
+COPY pyproject.toml uv.lock README.md LICENSE /source/
 COPY src /source/src
 COPY tools/build_hook.py /source/tools/
-RUN python -m venv /opt/quorate && /opt/quorate/bin/pip install --no-cache-dir -c /source/requirements.lock /source \
-    && /opt/quorate/bin/pip uninstall --yes pip
+RUN pip install --no-cache-dir uv \
+    && uv export --quiet --project /source --frozen --no-default-groups --no-emit-project --output-file /source/locked.txt \
+    && python -m venv --without-pip /opt/quorate \
+    && pip --python /opt/quorate install --no-cache-dir --require-hashes --requirement /source/locked.txt \
+    && pip --python /opt/quorate install --no-cache-dir --no-deps /source
 
 FROM docker.io/mambaorg/micromamba:2 AS programs
 USER root

@@ -39,5 +39,7 @@ def smoke(session: nox.Session, dependencies: str) -> None:
 @DEPENDENCIES
 def tests(session: nox.Session, dependencies: str) -> None:
     """Run the tests."""
-    install(session, dependencies, "--editable", ".[dev]")  # so that it finds promtool in .tools
+    tools = nox.project.dependency_groups(nox.project.load_toml("pyproject.toml"), "dev")
+    others = [tool for tool in tools if not tool.startswith("quorate")]
+    install(session, dependencies, "--editable", ".[dask,live,mcp]", *others)  # editable: it finds promtool in .tools
     session.run("pytest", *session.posargs)

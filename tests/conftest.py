@@ -13,6 +13,7 @@ from uuid import uuid4
 
 import pytest
 from hypothesis import HealthCheck, settings
+from hypothesis.internal.conjecture import providers
 from tests.envelopes import validated
 
 from quorate.report.formats import Formats
@@ -41,11 +42,20 @@ os.environ.setdefault("GOMAXPROCS", "1")
 # As in the program. Otherwise to visit all that the tests have imported takes a tenth of the time.
 collect_seldom()
 
-# How long an example takes depends on what else the machine does.
-settings.register_profile("any load", deadline=None, suppress_health_check=[HealthCheck.too_slow])
-settings.load_profile("any load")
+SEARCH_EXAMPLES = int(os.environ.get("QUORATE_EXAMPLES", "0"))
+"""How many random examples `make test-search` gives each property. 0: the same few in each run."""
 
-LIMIT = 0 if "QUORATE_EXAMPLES" in os.environ else 900
+# Hypothesis also draws the literals of all modules that are imported, so its examples would depend on which tests ran before.
+if not SEARCH_EXAMPLES:
+    patch.object(providers, "_get_local_constants", providers.Constants).start()
+
+# How long an example takes depends on what else the machine does.
+ANY_LOAD = settings(deadline=None, suppress_health_check=[HealthCheck.too_slow])
+settings.register_profile("repeatable", ANY_LOAD, derandomize=True, database=None)
+settings.register_profile("search", ANY_LOAD, derandomize=False, print_blob=True)
+settings.load_profile("search" if SEARCH_EXAMPLES else "repeatable")
+
+LIMIT = 0 if SEARCH_EXAMPLES else 900
 """Seconds after which a test fails, so that one that hangs ends the run. The longest take half a minute on an idle machine."""
 
 
@@ -68,6 +78,12 @@ def pytest_collection() -> Generator[None, object, object]:
         collected = yield
     gc.freeze()
     return collected
+
+
+def pytest_itemcollected(item: pytest.Function) -> None:
+    """In a search, override the number of examples that a property sets for itself. A profile cannot."""
+    if SEARCH_EXAMPLES and (own := getattr(item.function, "_hypothesis_internal_use_settings", None)):
+        item.function._hypothesis_internal_use_settings = settings(own, max_examples=SEARCH_EXAMPLES, derandomize=False)
 
 
 @pytest.hookimpl(wrapper=True)

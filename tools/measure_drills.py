@@ -402,7 +402,7 @@ def page_text(comparisons: Sequence[Comparison]) -> str:
         "busy machine, little data, no disks to attach, no images to pull.\n"
         "Each run is simulated again with this version of Quorate, "
         f"given its leader, its DNS, whether the members were spread, "
-        f"and a pod start of {short_duration(POD_START)}. `make test` repeats that.",
+        f"and a pod start of {short_duration(POD_START)}. `make test-all` repeats that.",
         *agreement_blocks(comparisons),
         "## All runs",
     ]

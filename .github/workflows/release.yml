@@ -17,7 +17,7 @@ jobs:
   build:
     name: Build and check the packages
     runs-on: ubuntu-latest
-    timeout-minutes: 15
+    timeout-minutes: 20
     permissions:
       contents: read
     steps:
@@ -31,6 +31,7 @@ jobs:
           echo "::error::The tag is $GITHUB_REF_NAME, but the version is $version."
           exit 1
         fi
+    - run: make test
     - run: make dist
     - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
       with:

@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 from tests.change.cluster import NAMESPACE, Writer, statefulset, view, world_with_set
+from tests.stepped import stepped_cluster
 
 from quorate.change.move import Move
 from quorate.change.move_guards import check_move, choose_zones, notes_on_move, read_moved
@@ -79,7 +80,7 @@ def test_the_plan_says_how_long_a_single_server_is_down(world: World, used: int 
 
 @pytest.fixture(scope="module")
 def cluster() -> Iterator[Cluster]:
-    with Cluster(nodes=3, speed=60) as made:
+    with stepped_cluster(nodes=3, speed=60) as made:
         made.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
         made.apply(statefulset(replicas=1))
         made.wait_for("statefulset/db", "rollout", within="5m", namespace=NAMESPACE)

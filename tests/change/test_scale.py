@@ -12,6 +12,7 @@ import pytest
 import yaml
 from tests.change.cluster import NAME, NAMESPACE, KilledError, MortalWriter, identities, statefulset, view
 from tests.change.group import Group, fails, reports
+from tests.stepped import stepped_cluster
 
 from quorate.change.scale import steps
 from quorate.cli.main import main
@@ -19,7 +20,6 @@ from quorate.engine.steps import Done, Stop
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.storage.claim_usage import KEPT
 from quorate.software.queries import Peer
-from quorate.testing import Cluster
 
 SETS, CLAIMS = "statefulsets.apps", "persistentvolumeclaims"
 SENTINEL = {"image": "redis:7", "command": ("redis-server", "--sentinel")}
@@ -250,7 +250,7 @@ def test_the_plan(resize: Run, tmp_path: Path, objects: list[Any], replicas: int
 
 
 def test_the_verbs_of_resize_act_on_it(resize: Run) -> None:
-    with Cluster(nodes=3, speed=60) as cluster:
+    with stepped_cluster(nodes=3, speed=60) as cluster:
         cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
         cluster.apply(manifest("etcd:v3.6.5"))
         cluster.wait_for("statefulset/db", "rollout", within="5m", namespace=NAMESPACE)

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 import yaml
 from tests.change.cluster import NAMESPACE, statefulset
+from tests.stepped import stepped_cluster
 
 from quorate.change.trial import causes_of
 from quorate.cli.main import main
@@ -26,7 +27,7 @@ Run = Callable[..., tuple[int, str, str]]
 
 @pytest.fixture(scope="module")
 def cluster() -> Iterator[Cluster]:
-    with Cluster(nodes=3, speed=60) as made:
+    with stepped_cluster(nodes=3, speed=60) as made:
         made.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
         made.apply(statefulset())
         made.wait_for("statefulset/db", "rollout", within="5m", namespace=NAMESPACE)
@@ -42,6 +43,10 @@ def run(cluster: Cluster, capsys: pytest.CaptureFixture[str]) -> Run:
         return int(ended.value.code or 0), out, err
 
     return run
+
+
+def annotate(cluster: Cluster, resource: str, name: str, annotations: dict[str, str | None]) -> None:
+    cluster.world.client().patch(resource, NAMESPACE, name, {"metadata": {"annotations": annotations}})
 
 
 def test_the_plan_is_what_happened_in_a_copy(run: Run) -> None:
@@ -68,6 +73,7 @@ def test_what_fails_in_the_copy_is_refused(cluster: Cluster, run: Run) -> None:
     )
     cluster.advance("1m")
     code, _, err = run("resize", "sts/db", "--storage", "2Gi", "--dry-run", "-o", "json")
+    cluster.world.client().delete("resourcequotas", NAMESPACE, "disks")
     assert code == 1
     assert "exceeded quota: disks" in err
 
@@ -109,11 +115,13 @@ def test_what_cannot_be_done_is_said(run: Run, words: list[str], answer: str) ->
 
 
 def test_the_hint_for_a_pod_that_does_not_exist_can_be_run(cluster: Cluster, run: Run) -> None:
-    cluster.kubectl("create", "quota", "none", "-n", NAMESPACE, "--hard=pods=0")
-    cluster.kubectl("delete", "pod/db-2", "-n", NAMESPACE, "--wait=false")
+    cluster.apply(
+        "{apiVersion: v1, kind: ResourceQuota, metadata: {name: none}, spec: {hard: {pods: '0'}}}\n", NAMESPACE
+    )
+    cluster.world.client().delete("pods", NAMESPACE, "db-2")
     cluster.advance("2m")
     code, out, _ = run("rollout", "sts/db", "--image", "db:2", "--dry-run")
-    cluster.kubectl("delete", "quota", "none", "-n", NAMESPACE)
+    cluster.world.client().delete("resourcequotas", NAMESPACE, "none")
     cluster.wait_for("statefulset/db", "rollout", within="30m", namespace=NAMESPACE)
     assert code == 1 and "db-2 does not exist: quorate diagnose statefulset/db -n shop" in out
 
@@ -124,13 +132,13 @@ def test_the_commands_within_the_notes_of_an_audit_name_the_cluster(cluster: Clu
 
 
 def test_the_status_names_the_bad_member_and_the_ways_on_and_back(cluster: Cluster, run: Run) -> None:
-    cluster.kubectl("delete", "resourcequota", "disks", "-n", NAMESPACE, "--ignore-not-found")
+
     code, out, _ = run("rollout", "sts/db", "--image", "db:2", "--canary", "--yes")
     assert code == 0, out
     code, out, _ = run("rollout", "status", "sts/db")
     assert code == 0, out
     assert "1 of 3 pods updated" in out
-    cluster.kubectl("annotate", "pod/db-2", "-n", NAMESPACE, "sim.quorate.dev/fault=CrashLoopBackOff")
+    annotate(cluster, "pods", "db-2", {"sim.quorate.dev/fault": "CrashLoopBackOff"})
     cluster.advance("5m")
     code, out, _ = run("rollout", "status", "sts/db")
     assert code == 1, out
@@ -167,9 +175,9 @@ def test_what_to_commit_is_printed(
     cluster: Cluster, run: Run, words: list[str], how: str, spec: dict[str, object]
 ) -> None:
     mark = "argocd.argoproj.io/tracking-id"
-    cluster.kubectl("annotate", "statefulset/db", "-n", NAMESPACE, f"{mark}=x")
+    annotate(cluster, "statefulsets.apps", "db", {mark: "x"})
     code, out, _ = run(*words, "--dry-run")
-    cluster.kubectl("annotate", "statefulset/db", "-n", NAMESPACE, f"{mark}-")
+    annotate(cluster, "statefulsets.apps", "db", {mark: None})
     reason, _, manifest = out.partition("\n")
     assert code == 1, out
     assert how in reason
@@ -450,10 +458,11 @@ def test_a_stuck_rollout_that_kubectl_began_is_not_reported_as_none(cluster: Clu
     }
     cluster.apply(stuck)
     cluster.advance("2m")
-    cluster.kubectl("set", "image", "sts/stuck", "db=Invalid", "-n", NAMESPACE)
+    stuck["spec"]["template"]["spec"]["containers"][0]["image"] = "Invalid"
+    cluster.apply(stuck)
     cluster.advance("2m")
     results = [run("rollout", *verb.split(), "sts/stuck") for verb in ("status", "pause", "abort --yes")]
-    cluster.kubectl("delete", "sts/stuck", "-n", NAMESPACE)
+    cluster.world.client().delete("statefulsets.apps", NAMESPACE, "stuck")
     cluster.advance("2m")
     for code, out, _ in results:
         assert code == 1 and "is not fully updated" in out and "quorate diagnose statefulset/stuck" in out
@@ -468,7 +477,7 @@ def test_the_plan_has_the_switchover_and_its_command(capsys: pytest.CaptureFixtu
     obj = statefulset()
     obj["metadata"]["namespace"] = "default"
     obj["spec"]["template"]["spec"]["containers"][0]["image"] = "etcd:v3.6.5"
-    with Cluster(nodes=3) as cluster:
+    with stepped_cluster(nodes=3, speed=1) as cluster:
         cluster.apply(obj)
         cluster.advance("3m")
 
@@ -482,6 +491,6 @@ def test_the_plan_has_the_switchover_and_its_command(capsys: pytest.CaptureFixtu
         code, out = run("--image", "etcd:v3.6.6", "--dry-run", "--no-switchover")
         assert "switch over from" not in out and "is restarted without a switchover" in out
         assert run("--image", "etcd:v3.6.6", "--dry-run", "--ignore-problem", "quota-full")[0] == 0
-        cluster.kubectl("scale", "sts/db", "--replicas=0")
+        cluster.world.client().patch("statefulsets.apps", "default", "db", {"spec": {"replicas": 0}})
         cluster.advance("2m")
         assert run("--image", "etcd:v3.6.6", "--yes")[0] == 0

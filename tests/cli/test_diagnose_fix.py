@@ -9,6 +9,7 @@ from urllib.parse import urlsplit
 import pytest
 import urllib3
 import yaml
+from tests.stepped import stepped_cluster
 
 from quorate.cli.main import main
 from quorate.testing import Cluster
@@ -36,7 +37,7 @@ Run = Callable[..., tuple[int, str, str]]
 
 @pytest.fixture
 def cluster() -> Iterator[Cluster]:
-    with Cluster(nodes=3, speed=30) as made:
+    with stepped_cluster(nodes=3, speed=30) as made:
         made.apply(SET.replace("NOTE", ""))
         made.wait_for("statefulset/web", "rollout", within="5m")
         yield made
@@ -171,7 +172,7 @@ def test_options_that_exclude_each_other(
 
 
 def test_missing_write_permission(capsys: pytest.CaptureFixture[str]) -> None:
-    with Cluster(nodes=3, speed=30, authorization="rbac") as made:
+    with stepped_cluster(nodes=3, speed=30, authorization="rbac") as made:
         made.apply(SET.replace("NOTE", ""))
         made.wait_for("statefulset/web", "rollout", within="5m")
         made.apply(

@@ -7,12 +7,12 @@ from typing import Any
 import pytest
 from tests.change.cluster import NAMESPACE
 from tests.change.test_drain import HOST, budget, workload
+from tests.stepped import stepped_cluster
 
 from quorate.cli.main import main
 from quorate.engine.report import ChangePrinter
 from quorate.inputs.given import Input
 from quorate.sources.cluster.writer import live_writer
-from quorate.testing import Cluster
 
 DUMP = str(Path(__file__).parents[2] / "examples" / "broken-rollback.tar.xz")
 
@@ -30,7 +30,7 @@ def test_a_drain_that_leaves_a_pod_is_resumed_or_aborted(capsys: pytest.CaptureF
 
     last: dict[str, Any] = {}
     briefly = ("--ignore-simulation", "--timeout=1us", "--dry-run=none", "--yes")
-    with Cluster(nodes=3, speed=60) as cluster:
+    with stepped_cluster(nodes=3, speed=60) as cluster:
         cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
         cluster.apply(workload("StatefulSet", "db", nodeSelector={HOST: "node-0"}))
         cluster.apply(budget("db", minAvailable=1))
@@ -98,7 +98,7 @@ def test_a_drain_locks_its_groups_and_leaves_only_events(
 
     during: list[tuple[int, str]] = []
     monkeypatch.setattr(ChangePrinter, "step", on_step)
-    with Cluster(nodes=2, speed=60) as cluster:
+    with stepped_cluster(nodes=2, speed=60) as cluster:
         writer = live_writer(Input(kubeconfig=cluster.kubeconfig).cluster)
         cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
         cluster.apply(workload("DaemonSet", "agent"))

@@ -110,7 +110,7 @@ class System:
             time.sleep(2)
 
     def expect(self, state: str, seconds: float = 240, **wanted: Any) -> GroupStatus:
-        """Like `wait`. With QUORATE_RECORD=1 the replies are saved as MANIFEST/STATE.yaml, which `make test` replays."""
+        """Like `wait`. With QUORATE_RECORD=1 the replies are saved as MANIFEST/STATE.yaml, which `make test-all` replays."""
         assert {"writable", "problems"} <= set(wanted)
         group = self.wait(seconds, **wanted)
         if os.environ.get("QUORATE_RECORD"):

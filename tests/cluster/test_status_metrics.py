@@ -1,4 +1,4 @@
-"""The fallback to Prometheus, with real exporters and a real Prometheus. `QUORATE_RECORD=1` saves its responses for `make test`."""
+"""The fallback to Prometheus, with real exporters and a real Prometheus. `QUORATE_RECORD=1` saves its responses for `make test-all`."""
 
 import json
 import os

@@ -1,6 +1,5 @@
 """The base of a review from a Git repository."""
 
-import shutil
 import subprocess
 from pathlib import Path
 
@@ -9,8 +8,6 @@ import pytest
 from quorate.errors import QuorateError, UsageError
 from quorate.inputs.base import Revisions, read_revisions
 from quorate.inputs.given import Input
-
-pytestmark = pytest.mark.skipif(not shutil.which("git"), reason="needs git")
 
 
 def git(*arguments: str) -> None:

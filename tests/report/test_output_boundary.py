@@ -164,10 +164,18 @@ def check_notifications(result: DiagnosisResult) -> None:
         assert "<img" not in json.dumps(slack)
 
 
+def test_a_sample_of_the_diagnoses() -> None:
+    check_diagnoses(CASES[::32])
+
+
 @pytest.mark.parametrize("part", range(8))
 def test_diagnoses(part: int) -> None:
+    check_diagnoses(CASES[part::8])
+
+
+def check_diagnoses(cases: Sequence[Path]) -> None:
     shown, leaks = 0, []
-    for number, path in enumerate(CASES[part::8]):
+    for number, path in enumerate(cases):
         for everywhere in (False, True) if number % 8 == 0 else (False,):
             try:
                 result = diagnose_evidence(evidence_of(path, everywhere), DiagnosisRequest(everywhere=True))
@@ -186,7 +194,7 @@ def test_diagnoses(part: int) -> None:
             except AssertionError as error:
                 leaks.append(f"{path.name}: {error}")
     assert not leaks, "\n".join(leaks)
-    assert shown > len(CASES) / 16, "the mark reaches the reports"
+    assert shown > len(cases) / 2, "the mark reaches the reports"
 
 
 @pytest.mark.parametrize("path", sorted(FOLDER.glob("dumps/*.tar.xz"))[::34], ids=lambda path: path.name)
