@@ -59,8 +59,8 @@ _SECRET_NAME = lazy_regex(
 """Settings that hold the name of a Secret, and flags without a value."""
 _SUSPECT = lazy_regex(r"(?i)passw|pwd|secret|token(?![a-z])|credential|private|key(?![a-z])")
 _VALUE = lazy_regex(
-    r"""\[?b?(?P<quote>\\*+["'])(?![\s,;)])(?P<quoted>(?:''(?=\w)|(?!(?P=quote))(?:\\.|.))*+)
-    |(?P<bare>(?:[^\s"'`,;&\\]|["'`](?=\w)|\\(?![\\"'n])|[,;&](?![\s"']|$|[\w. -]{1,40}[=:]))++)""",
+    r"""\[?b?(?P<quote>\\*+["'])(?![\s,;)])(?P<quoted>(?>''(?=\w)|(?!(?P=quote))(?:\\.|.))*+)
+    |(?P<bare>(?>[^\s"'`,;&\\]|["'`](?=\w)|\\(?![\\"'n])|[,;&](?![\s"']|$|[\w. -]{1,40}[=:]))++)""",
     re.X,
 )
 _NO_SECRET = lazy_regex(
@@ -84,7 +84,7 @@ _NO_VALUE = lazy_regex(r"""\{\\*["'}]|(?<=:)\d{2,5}(?![\w@!#%+=-])|\d+/\d+ """)
 _SENTENCE = lazy_regex(r"[A-Za-z][a-z]{0,14}[,:;]? (?![\w.-]+[=:])|\S{1,80} (?:is|was|has|does|not|cannot|failed)\b")
 _YAML_KEY = lazy_regex(
     r"""(?m)^(?:[ -]*+name:\ ["']?(?P<variable>[\w.-]++)["']?\n(?=\ ++value:))?
-    (?P<indent>[ -]*+)["']?(?P<name>[\w.-]++)["']?:(?P<properties>(?:\ ++[!&]\S++)*+)\ *+
+    (?P<indent>[ -]*+)["']?(?P<name>[\w.-]++)["']?:(?P<properties>(?>\ ++[!&]\S++)*+)\ *+
     (?P<block>[|>][-+\d]{0,2}\ *+(?=\#|$))?(?:\#.*+)?""",
     re.X,
 )
@@ -181,7 +181,7 @@ _FORMS = (
     # Private keys: whole, cut off, or a line of one
     (
         "private key",
-        r"-----BEGIN [A-Z ]{0,20}PRIVATE KEY[A-Z ]{0,6}-----(?:\s|\\n)*+(?P<quoted>(?:[^-\"']|-(?!----))+)",
+        r"-----BEGIN [A-Z ]{0,20}PRIVATE KEY[A-Z ]{0,6}-----(?>\s|\\n)*+(?P<quoted>(?:[^-\"']|-(?!----))+)",
     ),
     (
         "",
@@ -209,7 +209,7 @@ _NAME_HINT = lazy_regex("pass|pw|secret|token|key|auth|credential|cookie|sig|ses
 
 MAX_NESTING = 3
 """Levels of JSON within JSON that are searched: a message quotes a patch that has an annotation that has a file."""
-_BETWEEN_QUOTES = lazy_regex(r'(?:[^"\\\n]|\\.)++')
+_BETWEEN_QUOTES = lazy_regex(r'(?>[^"\\\n]|\\.)++')
 _JSON_CHARACTER = lazy_regex(r'\\u(?P<code>[0-9a-fA-F]{4})|\\(?P<letter>["\\/nrt])|.')
 _JSON_ESCAPES = {"n": "\n", "r": "\r", "t": "\t"}
 _SECRET_MANIFEST = lazy_regex(r"""(?m)^[ -]*+kind: ["']?Secret["']? *$""")

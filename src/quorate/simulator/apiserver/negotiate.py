@@ -137,7 +137,7 @@ def unsupported_media_type(known: Iterable[str]) -> StatusError:
 
 
 _SPACE = r"[ \t\r\n]*"
-_NOT_BRACKETS = re.compile(rb'(?:"(?:[^"\\]++|\\.)*+"?|[^"{}\[\]]++)++', re.DOTALL)
+_NOT_BRACKETS = re.compile(rb'(?>"(?>[^"\\]++|\\.)*+"?|[^"{}\[\]]++)++', re.DOTALL)
 MAX_DEPTH = 200
 """Maximum nesting depth of a body. (Go's decoder allows 10,000; no API object comes near either.)"""
 

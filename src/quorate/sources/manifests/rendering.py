@@ -39,7 +39,7 @@ from quorate.sources.manifests.fetching import NO_PLUGINS, VERSION, fetch_chart,
 from quorate.sources.manifests.programs import RenderError, installed, kustomize_command, locate, run
 from quorate.system.cache import cache_key, load, store
 
-BIG_SCHEMA = lazy_regex(r"^( +)openAPIV3Schema:\n(?:\1 .*\n|\n){300,}+", re.MULTILINE)
+BIG_SCHEMA = lazy_regex(r"^( +)openAPIV3Schema:\n(?>\1 .*\n|\n){300,}+", re.MULTILINE)
 STORAGE = lazy_regex(r"statefulset|volumeclaim|storageclass|persistence")
 """Every chart that can create a stateful workload has one of these words in lower case, or the name of a server."""
 FAILED = Fix("Set the value that the chart needs, or correct its template")

@@ -16,9 +16,9 @@ from quorate.sources.repository.tree import Repository
 from quorate.sources.repository.unknown_values import PREFIX, placeholder
 from quorate.system.cache import cache_key, load, store
 
-STRING = r'"(?:\\.|[^"\\\n])*+"|`[^`]*+`'
+STRING = r'"(?>\\.|[^"\\\n])*+"|`[^`]*+`'
 ACTION = lazy_regex(
-    rf"""\{{\{{(?:-\s)?/\*.*?\*/(?:\s-)?\}}\}}|\{{\{{((?:{STRING}|(?!/\*|\}}\}})[^"'`])*+)\}}\}}|\{{\{{""", re.S
+    rf"""\{{\{{(?:-\s)?/\*.*?\*/(?:\s-)?\}}\}}|\{{\{{((?>{STRING}|(?!/\*|\}}\}})[^"'`])*+)\}}\}}|\{{\{{""", re.S
 )
 """A comment, an action, or the start of something else."""
 WORD = lazy_regex(

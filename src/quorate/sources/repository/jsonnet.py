@@ -19,7 +19,7 @@ from quorate.sources.repository.tree import FileError, Repository
 from quorate.sources.repository.units import Unit
 from quorate.system.cache import cache_key, load, store
 
-IMPORT = r"""(?s)import(str|bin)?(?=(?:\s|(?://|#)[^\n]*|/\*.*?\*/)*+(?:(\|\|\|)|@?(["'])(.*?)\3(\3?)))"""
+IMPORT = r"""(?s)import(str|bin)?(?=(?>\s|(?://|#)[^\n]*|/\*.*?\*/)*+(?:(\|\|\|)|@?(["'])(.*?)\3(\3?)))"""
 """Imports are always literals. This also finds what only looks like one, in a comment or a text."""
 PROJECT = "jsonnetfile.json"
 COPY = "_copy/"
