@@ -16,7 +16,7 @@ from typing import Any
 import pytest
 
 TESTS = Path(__file__).parent
-SHELL = "sh cat cut date dirname echo env false grep head kill ls mkdir mv printf rm sed sleep tail test touch tr true uname"
+SHELL = "sh cat cut date dirname echo env false find grep head kill ls mkdir mv printf rm sed sleep tail test touch tr true uname"
 """The POSIX utilities that are there wherever make runs."""
 PROGRAMS = ("git", "make", *SHELL.split())
 TO_THE_SLOW_TIER = "Give it a skipif mark, or list it in tests/slow.txt."
