@@ -49,7 +49,7 @@ class Cause:
             cause=self.id,
             title=found.title or self.title,
             objects=found.objects or (case.label,),
-            phase=self.phase,
+            phase="upkeep" if found.phase == "upkeep" else self.phase,  # A finding may say that it stops no pod.
             depth=found.depth or self.depth,
         )
 

@@ -302,7 +302,7 @@ def _suffers(case: Case, experiment: Experiment) -> bool:
     )
 
 
-@cause("A change by Quorate is unfinished", "upkeep", needs=("configmaps", "nodes"))
+@cause("A change by Quorate is unfinished", "rollout", needs=("configmaps", "nodes"))
 def change_unfinished(case: Case) -> Hypothesis | None:
     """A rollout, resize, drain or live rehearsal by Quorate still runs, waits, or was interrupted."""
     if (change := any_unfinished_change(case)) is None:
@@ -324,4 +324,8 @@ def change_unfinished(case: Case) -> Hypothesis | None:
     record = change.record.label
     assessment = Assessment().proves(f"{record} records a {change.kind} that has not ended", record, change.since)
     is_orphan = case.kind == "Pod" and target.kind == "StatefulSet" and not has_set
-    return assessment.finding(sentence, advice, caused_by=change.record if is_orphan else None)
+    if held:
+        return assessment.finding(sentence, advice, depth="origin")
+    finding = assessment.finding(sentence, advice, caused_by=change.record if is_orphan else None)
+    # Unless it keeps a pod stopped, the reason why a pod fails comes first.
+    return replace(finding, phase="upkeep") if finding else None
