@@ -162,12 +162,14 @@ class Release:
         before = self.writes
         self.writes = writes_so_far(self.writer)
         listing = self.system.kubectl("get", "sts,pods,pvc,events", "-o", "json", "--show-managed-fields")
+        of_nodes = self.cluster.kubectl("get", "events", "--field-selector=involvedObject.kind=Node", "-o", "json")
+        drain_events = [event for event in json.loads(of_nodes)["items"] if self.namespace in event.get("message", "")]
         self.steps[title] = Step(
             exits=list(exits),
             acknowledged=len(self.writes.acknowledged) - len(before.acknowledged),
             lost=len(set(self.writes.lost) - set(before.lost)),
             without_writes=self.writes.without_writes - sum(step.without_writes for step in self.steps.values()),
-            objects=json.loads(listing)["items"],
+            objects=json.loads(listing)["items"] + drain_events,
         )
         print(f"[{self.name}] {title}: {self.steps[title]}; so far {self.writes}", flush=True)
 
