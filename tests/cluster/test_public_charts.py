@@ -6,6 +6,7 @@ It needs a lab with four nodes. The charts run side by side, once for all tests.
 
 import json
 import os
+import signal
 import subprocess
 import sys
 import time
@@ -227,6 +228,7 @@ def results(cluster: Cluster, request: pytest.FixtureRequest) -> Iterator[dict[s
     root = os.environ.get("QUORATE_PUBLIC_CHARTS")
     if not root:
         pytest.skip("QUORATE_PUBLIC_CHARTS does not name a folder with the charts")
+    signal.alarm(3600)  # in place of the time limit of one test (tests/conftest.py)
     selected = {item.callspec.params["name"] for item in request.session.items if item.path == request.path}
     names = [name for name, chart in CHARTS.items() if name in selected and Path(root, chart.folder).is_dir()]
     with ExitStack() as stack:
