@@ -58,13 +58,16 @@ class Chart:
 VALKEY = Chart("valkey", "db-valkey", "redis", "db-valkey-sentinel", "persistence.size", secret="db-valkey")
 CHARTS = {
     "redis-ha": Chart("redis-ha", "db-redis-ha-server", "redis", "db-redis-ha", "persistentVolume.size"),
+    "on-delete": replace(VALKEY, on_delete=True),
     "nats": Chart(
         "nats", "db-nats", "nats", "db-nats", "config.jetstream.fileStore.pvc.size", tag_key="container.image.tag"
     ),
     "etcd": Chart("etcd", "db-etcd", "etcd", "db-etcd", "storage.requestedSize"),
     "valkey": replace(VALKEY, known_loss="its pods are Ready before the Sentinels can resolve their names"),
-    "on-delete": replace(VALKEY, on_delete=True),
 }
+"""The slowest come first."""
+AT_ONCE = 3
+"""With more, members on two cores answer too late."""
 pytestmark = [pytest.mark.lab, pytest.mark.parametrize("name", CHARTS)]
 
 
@@ -174,7 +177,7 @@ class Release:
         )
         print(f"[{self.name}] {title}: {self.steps[title]}; so far {self.writes}", flush=True)
 
-    def install_and_change(self) -> None:
+    def install(self) -> None:
         rendered = subprocess.check_output(["helm", "template", *self.helm_arguments, "--skip-tests"], text=True)
         self.cluster.need_images(rendered)
         installed = self.helm("install")
@@ -184,7 +187,8 @@ class Release:
         self.cluster.wait_for_rollout(self.namespace, "ds/writer")
         self.writer = self.stack.enter_context(client(self.cluster, self.namespace, "ds/writer", self.chart.client))
         self.record("helm install", installed)
-        self.record("status", self.quorate("status"))
+
+    def restart_and_resize(self) -> None:
         self.record("rollout restart", self.quorate("rollout", "restart", "--yes"))
         self.record("resize", self.quorate("resize", "--storage", NEW_SIZE, "--yes"))
 
@@ -199,7 +203,7 @@ class Release:
 
 
 def side_by_side(action: Callable[[Release], None], releases: Iterable[Release]) -> None:
-    with ThreadPoolExecutor() as pool:
+    with ThreadPoolExecutor(AT_ONCE) as pool:
         list(pool.map(action, releases))
 
 
@@ -233,7 +237,10 @@ def results(cluster: Cluster, request: pytest.FixtureRequest) -> Iterator[dict[s
     names = [name for name, chart in CHARTS.items() if name in selected and Path(root, chart.folder).is_dir()]
     with ExitStack() as stack:
         releases = [Release(cluster, name, Path(root), stack) for name in names]
-        side_by_side(Release.install_and_change, releases)
+        side_by_side(Release.install, releases)
+        for release in releases:
+            release.record("status", release.quorate("status"))
+        side_by_side(Release.restart_and_resize, releases)
         exits = drain_leaders(cluster, releases)
         side_by_side(lambda release: release.record("drain", *exits), releases)
         side_by_side(Release.upgrade_twice, releases)
