@@ -114,3 +114,21 @@ def test_a_paused_rollout_holds_the_lock(remedy: str, values: Any) -> None:
     assert group.run(partial(rollout.begin, template=new_template(group), plan=rollout.Plan(stop_at=1))).wanted
     result = repair(group, remedy, ask=False, **values)
     assert result.state == "refused" and "a rollout of statefulset/db is in progress" in result.message
+
+
+def test_a_crashed_member_whose_log_says_that_it_is_ahead_is_not_deleted() -> None:
+    group = Group()
+    group.world.inject("pod-crashing", pod="db-2", namespace=NAMESPACE)
+    group.world.run_for(HOUR)
+    container = view(group.world).obj["spec"]["template"]["spec"]["containers"][0]["name"]
+    logs = {(NAMESPACE, "db-2", container, True): ["Leaders epoch, 1 is less than accepted epoch, 2"]}
+
+    def with_log(*arguments: Any, **options: Any) -> Any:
+        result = diagnose_world(group.world, *arguments, **options)
+        return replace(result, evidence=replace(result.evidence, logs=logs))
+
+    request = DiagnosisRequest(((Target("StatefulSet", NAME, NAMESPACE), None),), NAMESPACE)
+    target = FixTarget(with_log, group.writer, group.members)
+    result = fix(target, FixRequest(request, "delete-pod", {"pod": "db-2"}, yes=True), User())
+    assert result.state == "refused" and "db-2 is ahead" in result.message
+    assert repair(group, "delete-pod", pod="db-2").state != "refused"

@@ -562,7 +562,9 @@ def _blocker(group: MemberGroup, pod: Obj, pods: dict[str, Obj]) -> str:
         return f"not now: {_names(ill, pods)} must be ready first"
     if group.application.holds_data and not all(workload.has_volumes for workload in group.workloads):
         return "it has no volume and loses its data: first check that the other pods have all of it"
-    reason = gate(group.first.scope.evidence, [Evict(ObjectRef.of(pod))]).reason
+    decision = gate(group.first.scope.evidence, [Evict(ObjectRef.of(pod))])
+    # A yes also notes that the members were not asked, which is no outage.
+    reason = group.application.can_lose([name_of(pod)], budgets=False).reason if decision else decision.reason
     return reason and f"not now: {reason}"
 
 

@@ -192,7 +192,7 @@ class FixSteps:
         evidence = replace(evidence, answers=answers, logs=self._logs)
         decision = gate(evidence, [action], ignored=(NOT_ASKED,))
         if not decision:
-            return Clearance(blocker=decision.reason)
+            return Clearance(blocker=". ".join(filter(None, (decision.reason, decision.remediation))))
         if self._members and not (strict := gate(evidence, [action], ignored=())):
             return Clearance(blocker=f"{strict.reason}; {BY_READINESS}")
         if any(map(needs_answers, groups)) and (reason := _bypasses_gate(disruption)):
@@ -232,6 +232,8 @@ class FixSteps:
             for resource in (*READ, BUDGETS, CLAIMS, "controllerrevisions.apps"):
                 listed = writer.list if resource in required else writer.list_if_allowed
                 objects += listed(resource, namespace)
+        if any(obj["kind"] == "PersistentVolumeClaim" and is_terminating(obj) for obj in objects):
+            objects += writer.list_if_allowed("persistentvolumes", "")
         return Evidence(collect(objects), writer.server_time)
 
 
