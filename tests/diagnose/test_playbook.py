@@ -242,7 +242,7 @@ def test_list_and_explain(tmp_path: Path, capsys: pytest.CaptureFixture[str]) ->
     assert [line.split()[0] for line in output("--list").splitlines()[1:-2]] == list(built_in_names())
     assert {c["name"] for c in listed["checks"]} == set(playbook_checks.CHECKS)
     assert all(
-        text in output("--list", "-v") for text in ("The PVCs of the pods", "Replication has stopped", "Drain a node")
+        text in output("--list", "-v") for text in ("The PVCs of the pods", "Replication has stopped", "Cordon a node")
     )
     (tmp_path / "mine.yaml").write_text(GOOD)
     assert output("--list", "--playbooks", str(tmp_path)).endswith(" is valid: 1 playbook\n")

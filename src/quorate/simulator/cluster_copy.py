@@ -95,7 +95,7 @@ def _expands_without_csi_source(volume: Obj) -> bool:
     """
     if volume["spec"].keys() & {"csi", "hostPath", "nfs"}:
         return False
-    provisioner = annotation(volume, MIGRATED_TO) or annotation(volume, PROVISIONED_BY)
+    provisioner = annotation(volume, MIGRATED_TO) or annotation(volume, PROVISIONED_BY) or ""
     return bool(provisioner) and not is_on_nodes(provisioner)
 
 

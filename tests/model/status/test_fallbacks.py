@@ -69,7 +69,7 @@ def labelled(*leaders):
 
 def test_a_label_gives_roles_but_no_health():
     report, found = workload(labelled(1))
-    assert (found.leaders, found.verdict, report.exit_code) == (["db-1"], "unknown", 2)
+    assert (found.leaders, found.verdict, report.exit_code) == (["db-1"], "ready, members not asked", 2)
     assert (found.group.writable, found.group.can_lose, {m.in_sync for m in found.group.members}) == (
         None,
         None,

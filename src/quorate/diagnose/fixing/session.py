@@ -7,15 +7,7 @@ from typing import Any, Protocol
 from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosing import diagnose_cluster
 from quorate.diagnose.diagnosis import Diagnosis
-from quorate.diagnose.fixing.plan import (
-    CLAIMS,
-    FixResult,
-    MissingValueError,
-    Plan,
-    PlanStep,
-    RemedyError,
-    forbidden_reason,
-)
+from quorate.diagnose.fixing.plan import FixResult, MissingValueError, Plan, PlanStep, RemedyError, forbidden_reason
 from quorate.diagnose.fixing.remedies import REMEDIES, RemedyKind, remedies_for
 from quorate.diagnose.fixing.steps import FixSteps
 from quorate.diagnose.hypothesis import Hypothesis
@@ -29,6 +21,7 @@ from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.objects import WORKLOADS, controller_of, namespace_of
 from quorate.kube.pod import claim_names
+from quorate.kube.stateful_sets import CLAIMS
 from quorate.kube.suggestions import nearest
 from quorate.model.command import command
 from quorate.model.discovery import application_of

@@ -1,6 +1,6 @@
 """The plan of a remedy as steps of the engine. Before each one, its object is read again and the gate is asked."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from quorate.diagnose.fixing.plan import CONDITION_TEXTS, Plan, PlanStep, StepResult, diff, find_drift, is_met
@@ -20,7 +20,7 @@ from quorate.model.application import Application
 from quorate.model.command import quorate
 from quorate.model.discovery import application_of
 from quorate.model.disruption import WITH_PODS, Disruption, disruptions_in
-from quorate.model.evidence import Evidence, LogSource, collect
+from quorate.model.evidence import Evidence, LogKey, LogSource, collect
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
 from quorate.model.gate import NOT_ASKED, gate, has_answers, needs_answers
 from quorate.model.wording import join_words
@@ -55,7 +55,12 @@ class FixSteps:
     """
 
     def __init__(
-        self, plan: Plan, writer: ClusterWriter, members: Members | None, logs: LogSource, timeout: Duration
+        self,
+        plan: Plan,
+        writer: ClusterWriter,
+        members: Members | None,
+        logs: LogSource | Mapping[LogKey, Sequence[str]],
+        timeout: Duration,
     ) -> None:
         self.notes: list[str] = []
         self._plan = plan

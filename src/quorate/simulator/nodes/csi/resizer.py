@@ -87,7 +87,7 @@ def needs_resize(claim: Obj) -> bool:
 
 
 def _driver(volume: Obj) -> str:
-    return driver_of(volume) or annotation(volume, MIGRATED_TO)
+    return driver_of(volume) or annotation(volume, MIGRATED_TO) or ""
 
 
 def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
