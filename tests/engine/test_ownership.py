@@ -6,7 +6,7 @@ from dataclasses import asdict, dataclass, replace
 from functools import partial
 
 import pytest
-from hypothesis import example, given, settings
+from hypothesis import Phase, example, given, settings
 from hypothesis import strategies as st
 from tests.change.cluster import NAME, NAMESPACE, KilledError, MortalWriter, Writer, start, statefulset, view
 from tests.change.group import NEW, OLD
@@ -21,7 +21,7 @@ from quorate.engine.group_view import GroupReader
 from quorate.engine.steps import Begin, Do, Done, Machine
 from quorate.inputs.simulation import simulated_members
 from quorate.kube import Obj, api_resources
-from quorate.kube.clock import MINUTE
+from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
 from quorate.kube.objects import without
 from quorate.kube.stateful_sets import STATEFULSETS
@@ -130,7 +130,7 @@ def owners(obj: Obj) -> dict[tuple[str, str], Obj]:
 
 
 @pytest.mark.parametrize("kind", WRITES)
-@settings(max_examples=max(1, settings().max_examples // 10))
+@settings(max_examples=max(1, settings().max_examples // 10), phases=[Phase.explicit, Phase.generate])
 @given(
     spec=SPECS,
     installer=st.sampled_from(["apply", "create", "shared"]),
@@ -139,6 +139,7 @@ def owners(obj: Obj) -> dict[tuple[str, str], Obj]:
 )
 @example(spec=HARDEST, installer="apply", killed_at_percent=1000, aborts=False)
 @example(spec=HARDEST, installer="apply", killed_at_percent=50, aborts=True)
+@example(spec={"replicas": 1, "updateStrategy": {}}, installer="apply", killed_at_percent=3, aborts=True)
 def test_a_change_leaves_nothing_behind(
     kind: str, spec: Obj, installer: str, killed_at_percent: int, aborts: bool
 ) -> None:
@@ -172,6 +173,8 @@ def test_a_change_leaves_nothing_behind(
     assert owners(after.obj) == owners(before.obj)
     set_by_server = ("uid", "resourceVersion", "generation", "creationTimestamp", "managedFields")
     assert without(after.obj["metadata"], *set_by_server) == without(before.obj["metadata"], *set_by_server)
+    world.run_for(SECOND)  # A PVC that was just deleted stays until Kubernetes removes its finalizer.
+    after = view(world)
     for obj in (*after.claims.values(), *after.pods.values()):
         assert not [manager for manager, _ in owners(obj) if manager.startswith("quorate")], obj["metadata"]["name"]
         marks = {key for key in obj["metadata"].get("annotations", {}) if key.startswith("quorate")}
