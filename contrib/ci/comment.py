@@ -130,6 +130,7 @@ def main(markdown: str, report: str, key: str = "") -> None:
     try:
         print(post(forge, Path(markdown), Path(report), key))
     except urllib.error.HTTPError as error:
+        error.close()
         rights = ". The token must be allowed to write comments; that of a fork is not" * (
             error.code in (401, 403, 404)
         )
