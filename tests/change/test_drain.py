@@ -677,3 +677,21 @@ def test_the_instances_of_an_operator_need_answers_too() -> None:
     scene.false.update(dict.fromkeys(("pg-1", "pg-2", "pg-3"), fails("forbidden")))
     scene.prepare("node-0", pod_selector="app=db")
     assert scene.plan.is_refused
+
+
+def test_a_member_stays_if_its_successor_would_refuse_the_data() -> None:
+    def with_redis(tag: str) -> Obj:
+        container = {"name": "main", "image": f"redis:{tag}", "volumeMounts": [{"name": "data", "mountPath": "/data"}]}
+        return template("kv", containers=[container])
+
+    scene = Scene()
+    selector = {"matchLabels": {"app": "kv"}}
+    obj = statefulset(replicas=1, selector=selector, template=with_redis("8.0"), updateStrategy={"type": "OnDelete"})
+    obj["metadata"]["name"] = "kv"
+    scene.add(obj)
+    scene.world.client().patch("statefulsets.apps", NAMESPACE, "kv", {"spec": {"template": with_redis("6.2")}})
+    scene.world.run_for(SECOND)
+    scene.prepare("node-0")
+    assert scene.plan.is_refused and "8.0 to 6.2" in scene.plan.left[0].reason
+    scene.prepare("node-0", ignore_problem=["unsupported-version"])
+    assert not scene.plan.left

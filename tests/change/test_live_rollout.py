@@ -7,10 +7,12 @@ from typing import Any
 
 import pytest
 from tests.change.cluster import NAMESPACE, statefulset
+from tests.engine.test_failing_members import AHEAD
 
 from quorate.cli.main import main
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
+from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.writer import ClusterTransport
 from quorate.testing import Cluster
 
@@ -228,3 +230,38 @@ def test_finished_rollouts_are_no_fight_between_clients_and_hide_none(release: R
     assert release.obj["metadata"]["generation"] > 12
     assert "spec-rewritten" not in diagnosis_after(5)
     assert "spec-rewritten" in diagnosis_after(*[6, 5] * 15)
+
+
+def test_an_abort_does_not_leave_the_members_to_the_controller(release: Release) -> None:
+    release.apply("etcd:v3.6.5")
+    release.rollout("--image=etcd:v3.6.6", "--canary", queries=True)
+    release.apply("etcd:v3.6.7")
+    result = release.rollout("abort", queries=True)
+    assert result["state"] == "refused"
+    assert "quorate rollout statefulset/db" in str(result)
+    assert release.rollout("abort")["state"] == "done"
+
+
+def test_an_abort_keeps_a_crashed_member_that_is_ahead(release: Release, monkeypatch: pytest.MonkeyPatch) -> None:
+    release.apply("bitnami/mariadb-galera:11.8")
+    release.apply("bitnami/mariadb-galera:11.8", partition(3), fault="CrashLoopBackOff")
+    assert release.rollout("--ignore-simulation", "--timeout=1m")["state"] == "stopped"
+    monkeypatch.setattr(ClusterClient, "log", lambda _, namespace, pod, *rest: [AHEAD] if pod == "db-2" else [])
+    assert "db-2 is ahead" in str(release.rollout("abort"))
+    assert release.rollout("abort", "--ignore-problem=unreplicated-writes")["state"] == "done"
+
+
+def test_a_plan_marks_the_restart_that_deletes_data(release: Release) -> None:
+    obj = statefulset(replicas=1, volumeClaimTemplates=[])
+    spec = obj["spec"]["template"]["spec"]
+    spec["volumes"] = [{"name": "data", "emptyDir": {}}]
+    spec["containers"][0].update(image="mongo:7.0", volumeMounts=[{"name": "data", "mountPath": "/data/db"}])
+    release.cluster.apply(obj)
+    release.cluster.advance("2m")
+    (step,) = release.rollout("restart", "--dry-run")["plan"]["steps"]
+    assert "emptyDir data" in step["irreversible"]
+
+
+def test_finalizers_do_not_matter_to_a_rollout(release: Release) -> None:
+    release.apply("db:1", finalizers=["example.com/backup"])
+    assert release.rollout("restart", "--dry-run")["state"] == "planned"

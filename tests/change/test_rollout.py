@@ -284,3 +284,14 @@ def test_checks_that_stand_in_for_the_members_are_repeated_and_hold_an_abort_bac
     assert run(update("db:2", plan=Plan(needs_checks=True, stop_at=2, deadline=90)), lambda _: next(answers, "")).wanted
     assert "until your checks pass for db-2: db-2: behind" in run(rollout.abort, lambda _: "behind").reason
     assert images(world) == ["db:1", "db:2", "db:1"]
+
+
+def test_checks_that_stand_in_for_the_members_must_pass_before_the_first_pod_goes(settled: bytes) -> None:
+    world = world_from_bytes(settled)
+    begin = update("db:2", plan=Plan(needs_checks=True, deadline=30))
+    failures = {"db-0": "behind"}
+    stop = begin_and_run(
+        Writer(world), view(world), begin, rollout.MACHINE, lambda _: None, lambda pod: failures.get(pod, "")
+    )
+    assert "db-0: behind" in stop.reason
+    assert images(world) == ["db:1"] * 3

@@ -263,3 +263,19 @@ def test_the_verbs_of_resize_act_on_it(resize: Run) -> None:
         assert resize("abort", *run.args, "--yes") == (0, "the scaling is aborted: statefulset/db has 3 members")
         cluster.apply(AUTOSCALER)
         assert "hpa/db scales statefulset/db" in run("--replicas", "2", "--yes")[1]
+
+
+@pytest.mark.parametrize(
+    ("software", "step"), [({}, "remove db-3 from the group"), (SENTINEL, "scale statefulset/db to 3")]
+)
+def test_the_step_that_no_abort_takes_back_is_marked(software: Any, step: str) -> None:
+    group = Group(replicas=4, **software)
+    assert isinstance(scale(group, 3), Done)
+    assert [event.text for event in group.events if event.irreversible] == [step]
+
+
+def test_the_wait_for_a_new_member_shows_why_it_does_not_start(impatient: None) -> None:
+    group = Group()
+    for node in list(group.world.reader.list("nodes", None)):
+        group.world.client().patch("nodes", "", node["metadata"]["name"], {"spec": {"unschedulable": True}})
+    assert "were unschedulable" in scale(group, 4).reason

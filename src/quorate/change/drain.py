@@ -26,7 +26,7 @@ from quorate.engine.record import DamagedRecordError, kind_of
 from quorate.engine.restarts import Restarts
 from quorate.engine.runner import NOT_FOUND, TEMPORARY, Event, Show, run_steps
 from quorate.engine.steps import Do, Done, Stop, SwitchOver, Wait
-from quorate.engine.view import CONFIG_MAPS, SetView, record_ref, revision_of
+from quorate.engine.view import CONFIG_MAPS, SetView, record_ref
 from quorate.engine.waits import WaitExplainer
 from quorate.kube import Obj, selectors
 from quorate.kube.budgets import BUDGETS, budgets_selecting, is_healthy
@@ -64,6 +64,7 @@ from quorate.model.gate import outage_without
 from quorate.model.redaction import sanitize
 from quorate.model.status.unfinished import DRAIN_RECORD
 from quorate.model.storage.directories import Mount, mounts_of
+from quorate.model.upgrades.revisions import revision_of
 from quorate.model.wording import join_words
 from quorate.sources.cluster.writer import ClusterWriter
 from quorate.sources.members import Members

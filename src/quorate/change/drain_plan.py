@@ -18,7 +18,7 @@ from quorate.change.drain_groups import (
 from quorate.engine.first_answers import FirstAnswers, MemberOptions, Recorded, ask_first
 from quorate.engine.group_view import GroupReader
 from quorate.engine.report import irreversible_mark
-from quorate.engine.restarts import can_switch_over
+from quorate.engine.restarts import UNSUPPORTED_VERSION, can_switch_over
 from quorate.engine.steps import RefusedError, Stop
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, Budget, budgets_selecting
@@ -33,6 +33,7 @@ from quorate.model.gate import outage_without
 from quorate.model.pod_owner import owner_of
 from quorate.model.storage.directories import data_directories
 from quorate.model.storage.local_data import volumes_with_data
+from quorate.model.upgrades.revisions import unsupported_successor
 from quorate.model.wording import join_words, some
 from quorate.sources.cluster.connection import RequestError
 
@@ -220,6 +221,8 @@ def _obstacles(pod: Obj, application: Application | None, state: Evidence, optio
         yield drain.LOST
     if reason := drain.dying_claim(pod, state):
         yield reason
+    if UNSUPPORTED_VERSION not in options.ignore_problem and (unsupported := unsupported_successor(state, pod)):
+        yield f"{unsupported}. Correct the pod template first, or add --ignore-problem {UNSUPPORTED_VERSION}"
     if copied := labels_of(pod).get(OF_SET):
         yield f"it copies data for a resize of statefulset/{copied}: finish or abort that first"
     if controller_kind(pod) == "DaemonSet":

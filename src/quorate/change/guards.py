@@ -50,6 +50,7 @@ def check_set(
     otherwise: str = "",
     of_volumes: bool = False,
     restarts: bool = True,
+    recreates: bool = False,
 ) -> Obj:
     """Return the StatefulSet if any change may begin now. Raises RefusedError.
 
@@ -58,10 +59,13 @@ def check_set(
     otherwise       what the user can do while a pod is unavailable
     of_volumes      whether volumes get another size or class, for which an operator has a way of its own
     restarts        whether pods restart. If none does, pods with an older template do no harm under OnDelete
+    recreates       whether the StatefulSet is deleted and created again
     """
     obj, label = view.obj, view.ref.argument
     assert obj is not None
     reasons = list(_owner(obj, label, of_volumes))
+    if recreates and (finalizers := obj["metadata"].get("finalizers")):
+        reasons.append(f"{label} has finalizers ({', '.join(finalizers)}), which would delay its replacement")
     if is_terminating(obj):
         reasons.append(f"{label} is being deleted")
     if needs_members:
@@ -107,8 +111,6 @@ def _owner(obj: Obj, label: str, of_volumes: bool) -> Iterator[str]:
         yield f"{operator.name} manages {label}: make the change in its {operator.kind} resource"
     if operator is not None and operator.behaviour.volumes:
         yield operator.behaviour.volumes
-    if obj["metadata"].get("finalizers"):
-        yield f"{label} has finalizers ({', '.join(obj['metadata']['finalizers'])}), which would delay its replacement"
 
 
 def _operator_of(obj: Obj) -> Operator | None:

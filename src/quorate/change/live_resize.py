@@ -77,7 +77,12 @@ def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
     try:
         otherwise = "if a full disk keeps it down, add --claims-only" if options.storage else ""
         obj = guards.check_set(
-            view, needs_members=not claims_only, otherwise=otherwise, of_volumes=of_volumes, restarts=False
+            view,
+            needs_members=not claims_only,
+            otherwise=otherwise,
+            of_volumes=of_volumes,
+            restarts=False,
+            recreates=not claims_only,
         )
         sizes = guards.choose_sizes(view, obj, options.storage, claims_only=claims_only)
         classes = guards.by_template(view, obj, "--storage-class", options.storage_class)

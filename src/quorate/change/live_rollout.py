@@ -10,7 +10,7 @@ from quorate.change import guards
 from quorate.change import rollout as machine
 from quorate.change.leadership import NO_LEADER, notes_on_leader
 from quorate.change.live import LiveChange
-from quorate.change.revisions import Revisions
+from quorate.change.revisions import check_steps, read_revisions
 from quorate.change.rollout import Plan, change_of
 from quorate.change.trial import causes_of, hold, send_first
 from quorate.engine.failing_members import check_failing_members
@@ -31,6 +31,7 @@ from quorate.kube.stateful_sets import is_on_delete, ordinals, partition_of
 from quorate.model.command import quorate
 from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import ObjectRef, replace_field
+from quorate.model.gate import needs_answers
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
 from quorate.sources.manifests.reader import read_manifests
@@ -178,8 +179,8 @@ def _applied_template(writer: ClusterWriter, view: SetView, options: RolloutOpti
     guards.check_pods_can_go(view, down)
     if not view.outdated and view.record is None:
         return None
-    revisions = Revisions.read(writer, view)
-    notes = revisions.check((view.pods[i] for i in view.outdated), revisions.newest, options.ignore_problem)
+    revisions = read_revisions(writer, view)
+    notes = check_steps(revisions, (view.pods[i] for i in view.outdated), revisions.newest, options.ignore_problem)
     if view.record is not None:
         begin = partial(machine.retarget, down=down)
         notes.append(f"this replaces the rollout in progress ({machine.describe(view)})")
@@ -214,7 +215,7 @@ def _restart(writer: ClusterWriter, view: SetView, options: RolloutOptions) -> _
     guards.check_pods_can_go(view, down)
     if not members:
         return None
-    revisions = Revisions.read(writer, view)
+    revisions = read_revisions(writer, view)
     old = revisions.newest
     notes = []
     for ordinal, name in view.members.items():
@@ -223,7 +224,7 @@ def _restart(writer: ClusterWriter, view: SetView, options: RolloutOptions) -> _
         if revisions.of_pod(pod) != successor:
             old = revisions.of_pod(pod)
             notes.append(f"{name} is not only restarted: it comes back with {machine.difference(old, successor)}")
-            notes += revisions.check([pod], successor, options.ignore_problem)
+            notes += check_steps(revisions, [pod], successor, options.ignore_problem)
         elif ordinal in view.outdated:
             notes.append(f"{name} keeps its older template, as it is below the partition")
     begin = partial(machine.begin_applied, old=old, down=down, restart=True)
@@ -286,17 +287,27 @@ def _pause(change: LiveChange, *, dry_run: bool) -> int:
     return change.printer.report(outcome, notes, change.next_commands)
 
 
-def _check_abort(writer: ClusterWriter, view: SetView, ignored: Sequence[str]) -> tuple[str, ...]:
+def _check_abort(change: LiveChange, options: RolloutOptions) -> tuple[str, ...]:
     """Return the notes for the plan of an abort. Raises RefusedError."""
+    view = change.view
     recorded = change_of(view)
+    ignored = options.ignore_problem
     if recorded.aborting:  # It was accepted then.
         ignored = [UNSUPPORTED_VERSION]
     if not _is_overtaken(view) or recorded.applied or recorded.strategy.get("type") == "OnDelete":
         return machine.check_abort(view, ignored)
-    revisions = Revisions.read(writer, view)
+    revisions = read_revisions(change.writer, view)
     take_over = quorate("rollout", view.ref.argument, n=view.namespace)
+    is_verified = options.exec is not False and (recorded.settings.queries or recorded.settings.needs_checks)
+    if is_verified and view.outdated and needs_answers(change.groups.recognise(view)):
+        raise RefusedError(
+            "another client has changed the pod template. After an abort, Kubernetes would restart the pods with it, "
+            "without asking the members.",
+            f"To verify each pod, run instead: {take_over}",
+            "To rely on readiness alone, add --no-exec.",
+        )
     return (
-        *revisions.check((view.pods[i] for i in view.outdated), revisions.newest, ignored),
+        *check_steps(revisions, (view.pods[i] for i in view.outdated), revisions.newest, ignored),
         f"Kubernetes will restart the pods without asking the members. To verify each pod, run instead: {take_over}",
     )
 
@@ -306,13 +317,15 @@ def _continue(change: LiveChange, verb: str, judge: Judge, options: RolloutOptio
     view = change.view
     recorded = change_of(view)
     goes_back = verb == "abort" or recorded.aborting
-    notes = _check_abort(change.writer, view, options.ignore_problem) if goes_back else ()
+    notes = _check_abort(change, options) if goes_back else ()
     if recorded.aborting and verb != "abort":
         notes = ("the rollout was aborted: this continues the rollback", *notes)
     first = FirstAnswers()
     if not goes_back or machine.restores_pods(view, recorded):
         plan = recorded.settings
         first = change.ask_first(options, Recorded(plan.queries, plan.switchover, recorded.old, plan.needs_checks))
+        pending = [pod for pod in view.pods.values() if recorded.is_updated(pod) == goes_back]
+        check_failing_members(change.cluster, change.writer, pending, (*plan.ignored, *options.ignore_problem))
     begin = partial(machine.abort if verb == "abort" else machine.promote, **options.plan_fields(), **first.fields)
     return change.start(
         begin,

@@ -28,7 +28,7 @@ from quorate.engine.steps import (
     WhichNodes,
     until_all,
 )
-from quorate.engine.view import SetView, open_rollout, revision_of
+from quorate.engine.view import SetView, open_rollout
 from quorate.kube import Obj
 from quorate.kube.budgets import holds_orphans
 from quorate.kube.claims import (
@@ -70,6 +70,7 @@ from quorate.kube.stateful_sets import (
 from quorate.model.command import quorate
 from quorate.model.fix import Create, Delete, ObjectRef, merge_difference
 from quorate.model.kubectl import command_for
+from quorate.model.upgrades.revisions import revision_of
 from quorate.model.wording import verb
 
 # Replacing a StatefulSet by one with other immutable fields, while its pods and PVCs stay.

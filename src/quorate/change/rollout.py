@@ -30,7 +30,7 @@ from quorate.engine.steps import (
     Wait,
     until_all,
 )
-from quorate.engine.view import SetView, revision_of, why_down
+from quorate.engine.view import SetView, why_down
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, SECOND
 from quorate.kube.objects import name_of, status_of, uid_of, with_spec
@@ -47,6 +47,8 @@ from quorate.kube.stateful_sets import (
 from quorate.kube.times import human_duration
 from quorate.model.command import quorate
 from quorate.model.fix import ObjectRef, Patch
+from quorate.model.storage.local_data import volumes_with_data
+from quorate.model.upgrades.revisions import revision_of
 from quorate.model.upgrades.versions import VersionStep, version_steps
 from quorate.model.wording import verb
 from quorate.model.workload import Workload
@@ -282,8 +284,22 @@ def update_next(
     # A PDB that selects the leader by its label allows the restart only after the switchover.
     if step := step or (until_budget_allows(view, view.pods[following], gate.within) if plan.budgets else None):
         return hold(view) or step
+    write = _replace_pod(view, change, group, following)
+    if plan.needs_checks and is_ready(view.pods[following]):
+        # Nothing else shows that the group can do without this pod.
+        others = tuple(other for other in names.values() if other != name)
+        hint = "if they can only pass on an updated pod, add --no-exec"
+        return Check(others, write, Wait(f"until your checks pass for the peers of {name}", gate.within, hint))
+    return write
+
+
+def _replace_pod(view: SetView, change: Change, group: GroupView, following: int) -> Do:
+    """Return the next write towards replacing the pod with this ordinal."""
+    assert view.obj is not None
+    name = view.members[following]
+    updated = updated_members(view, change)
     downgrades = refused_downgrades(view.obj, change) if following in view.outdated else []
-    irreversible = downgrades[0].reason if downgrades else None
+    irreversible = downgrades[0].reason if downgrades else _data_lost_with(view, group, following)
     summary = f"{'restart' if change.restart else 'update'} {name}"
     id = StepId("RestartPod" if change.restart else "UpdatePod", ObjectRef.of(view.pods[following]))
     delete = Do.delete(summary, view.pods[following], step=id, irreversible=irreversible)
@@ -297,6 +313,16 @@ def update_next(
     if reached != list(change.reached):
         return record.update(view, f"record that {name} is next", asdict(replace(change, reached=reached)))
     return delete if is_on_delete(view.obj) else _open(view, [following])
+
+
+def _data_lost_with(view: SetView, group: GroupView, ordinal: int) -> str | None:
+    """Return which data of a known database is deleted with this pod; None if all of it is on lasting volumes."""
+    workloads = group.application.workloads if group.application else ()
+    workload = next((one for one in workloads if one.name == view.name), None)
+    if workload is None or not (workload.own.software.known and workload.own.holds_data):
+        return None
+    volumes = volumes_with_data(view.pods[ordinal], workload.data_directories, holds_data=True)
+    return next((f"any data in its {one.kind} {one.name} ({one.path}) is deleted with it" for one in volumes), None)
 
 
 def let_return(view: SetView, obj: Obj, change: Change, partition: int) -> Do | Wait | None:

@@ -273,7 +273,7 @@ class _Run(Generic[V]):
             until = f"until the members accept the step to {act.summary}"
             return self._wait(Wait(until, RETRY_TIMEOUT, detail=refusal[-MAX_DETAIL:]))
         self.sent[id] += 1
-        self._done(Event(self.writer.now, "done", act.summary, self.view, id))
+        self._done(Event(self.writer.now, "done", act.summary, self.view, id, act.irreversible))
         return self._write(act.accepted) if act.accepted else None
 
     def _done(self, event: Event) -> None:

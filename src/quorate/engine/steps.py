@@ -173,6 +173,7 @@ class Act:
     """Run a step of the catalogue's section `scaling` in a pod. The next answers show whether it has worked.
 
     accepted   written if the member accepts it
+    irreversible   why no abort can undo it, for the plan; None if one can
     """
 
     summary: str
@@ -181,6 +182,7 @@ class Act:
     pod: Obj
     variables: Mapping[str, Any]
     accepted: Do | None = None
+    irreversible: str | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -26,6 +26,7 @@ from quorate.kube.stateful_sets import (
 from quorate.kube.times import parse_time
 from quorate.model.command import Command, kubectl, quorate
 from quorate.model.fix import ObjectRef
+from quorate.model.upgrades.revisions import revision_of
 from quorate.model.wording import verb
 from quorate.sources.cluster.writer import ClusterWriter
 
@@ -168,10 +169,6 @@ def read_view(writer: ClusterWriter, namespace: str, name: str) -> SetView:
     claims = {name_of(c): c for c in writer.list(CLAIMS, namespace)}
     budgets = tuple(writer.list_if_allowed(BUDGETS, namespace))
     return SetView(namespace, name, obj, pods, claims, record, writer.server_time, budgets, other_pods=tuple(others))
-
-
-def revision_of(pod: Obj) -> str:
-    return str(labels_of(pod).get("controller-revision-hash") or "")
 
 
 def open_rollout(view: SetView) -> str:

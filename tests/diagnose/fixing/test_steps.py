@@ -10,16 +10,20 @@ from tests.change.group import NEW, fails, reports
 from tests.change.group import Group as BareGroup
 from tests.diagnose.fixing.test_session import User
 
-from quorate.change import rollout
+from quorate.change import drain, rollout
 from quorate.diagnose.diagnosing import diagnose_world
 from quorate.diagnose.fixing.plan import FixResult
 from quorate.diagnose.fixing.session import FixRequest, FixTarget, fix
 from quorate.diagnose.request import DiagnosisRequest
-from quorate.kube.clock import HOUR
+from quorate.engine.ownership import managers_of
+from quorate.engine.runner import send
+from quorate.kube.clock import HOUR, MINUTE
 from quorate.kube.objects import with_spec
+from quorate.model.storage.claim_usage import DELETE_AFTER
 from quorate.model.target import Target
 
 PODS = ("db-0", "db-1", "db-2")
+PARALLEL = {"spec.podManagementPolicy": "Parallel"}
 ON_DELETE = {"type": "OnDelete", "rollingUpdate": None}
 
 
@@ -132,3 +136,88 @@ def test_a_crashed_member_whose_log_says_that_it_is_ahead_is_not_deleted() -> No
     result = fix(target, FixRequest(request, "delete-pod", {"pod": "db-2"}, yes=True), User())
     assert result.state == "refused" and "db-2 is ahead" in result.message
     assert repair(group, "delete-pod", pod="db-2").state != "refused"
+
+
+def with_image(old: str, new: str, strategy: Any) -> Group:
+    group = Group(image=old)
+    template = view(group.world).obj["spec"]["template"]
+    template = with_spec(template, containers=[{**template["spec"]["containers"][0], "image": new}])
+    spec = {"updateStrategy": strategy, "template": template}
+    group.world.client().patch("statefulsets.apps", NAMESPACE, NAME, {"spec": spec})
+    group.world.run_for(5 * MINUTE)
+    return group
+
+
+@pytest.mark.parametrize(
+    ("strategy", "remedy", "values"),
+    [
+        (ON_DELETE, "delete-pod", {"pod": "db-2"}),
+        (ON_DELETE, "evict-pod", {"pod": "db-2"}),
+        ({"rollingUpdate": {"partition": 3}}, "partition", {"to": "0"}),
+    ],
+)
+def test_no_pod_gets_a_version_that_refuses_its_data(strategy: Any, remedy: str, values: Any) -> None:
+    result = repair(with_image("redis:8.0", "redis:6.2", strategy), remedy, ask=False, **values)
+    assert result.state == "refused" and "8.0 to 6.2" in result.message
+
+
+def test_a_pod_below_the_partition_keeps_its_version_and_may_go() -> None:
+    group = with_image("redis:8.0", "redis:6.2", {"rollingUpdate": {"partition": 3}})
+    assert repair(group, "evict-pod", ask=False, pod="db-2").steps[0].state == "done"
+
+
+def test_no_rollback_to_a_version_that_refuses_the_data() -> None:
+    result = repair(with_image("redis:6.2", "redis:8.0", {}), "undo", ask=False, to="1")
+    assert result.state == "refused" and "do not roll back" in result.message
+
+
+@pytest.mark.parametrize(
+    ("field", "value"),
+    [("spec.replicas", "1"), ("spec.ordinals.start", "2"), ("spec.template.spec.containers.db.image", NEW)],
+)
+def test_a_recreation_takes_no_pod_down(field: str, value: str) -> None:
+    result = repair(Group(), "recreate", **{field: value})
+    assert result.state == "refused" and "restart or remove pods" in result.message
+
+
+def test_a_recreation_does_not_forget_a_rollout() -> None:
+    result = repair(updated({"rollingUpdate": {"partition": 2}}), "recreate", **PARALLEL)
+    assert result.state == "refused" and "finish the rollout" in result.message
+
+
+def test_a_recreation_keeps_the_field_managers() -> None:
+    group = Group()
+    assert repair(group, "recreate", **PARALLEL).state == "fixed"
+    assert [entry["manager"] for entry in managers_of(view(group.world).obj)] == ["kubectl"]
+
+
+def test_the_node_of_a_drain_is_not_uncordoned() -> None:
+    group = Group()
+    record = drain.Record(("node-0",), "", drain.DrainOptions())
+    send(drain.cordon(group.world.get("nodes", "", "node-0"), record), group.writer)
+    result = repair(group, "uncordon", node="node-0")
+    assert result.state == "refused" and "quorate drain abort node-0" in result.message
+
+
+def scaled(replicas: int) -> Group:
+    group = Group(image="db:1", leaders=())
+    group.world.client().patch("statefulsets.apps", NAMESPACE, NAME, {"spec": {"replicas": replicas}})
+    group.world.run_for(3 * MINUTE)
+    return group
+
+
+def test_the_pvc_of_a_stopped_database_is_not_removed() -> None:
+    assert "is stopped" in repair(scaled(0), "remove-claim", claim="data-db-0").message
+
+
+def test_a_marked_pvc_is_not_removed() -> None:
+    group = scaled(2)
+    mark = {"metadata": {"annotations": {DELETE_AFTER: "2200-01-01"}}}
+    group.world.client().patch("persistentvolumeclaims", NAMESPACE, "data-db-2", mark)
+    assert "marked to be kept" in repair(group, "remove-claim", claim="data-db-2").message
+
+
+def test_a_pvc_without_a_pod_is_under_the_lock_of_its_statefulset() -> None:
+    group = scaled(2)
+    send(rollout.begin(view(group.world), new_template(group), rollout.Plan()), group.writer)
+    assert "is in progress" in repair(group, "remove-claim", claim="data-db-2").message

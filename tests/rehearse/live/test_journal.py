@@ -3,9 +3,11 @@
 import json
 
 import pytest
+from tests.change.cluster import NAMESPACE, Writer, view, world_with_set
 from tests.rehearse.live.staged import Stage
 
-from quorate.rehearse.live.journal import NAME, Change
+from quorate.engine.ownership import managers_of
+from quorate.rehearse.live.journal import NAME, Change, Journal
 from quorate.rehearse.live.result import LiveError
 
 
@@ -61,3 +63,13 @@ def test_a_forged_record_neither_scales_nor_ends_the_cordon_of_another():
         journal.restore()
     assert all("/configmaps/" in request for request in stage.writes)
     assert (journal.restored, len(journal.warnings)) == ([], 2)
+
+
+def test_an_undone_change_leaves_the_field_to_its_manager():
+    world = world_with_set()
+    before = managers_of(view(world).obj)
+    with (journal := Journal(Writer(world), None, NAMESPACE, ())).held(print):
+        journal.make(Change("replicas", "db", 3), lambda _: {"replicas": 4})
+        journal.restore()
+    after = managers_of(view(world).obj)
+    assert [(e["manager"], e["fieldsV1"]) for e in after] == [(e["manager"], e["fieldsV1"]) for e in before]

@@ -36,6 +36,7 @@ KIND = "scale"
 WITHIN, CATCH_UP = 10 * MINUTE, HOUR
 """How long the group may take to become healthy, and a new member to copy all data."""
 ADD, REMOVE, UNDO = "add", "remove", "undo"
+NO_RETURN = "a removed member cannot return with its data"
 Step = Do | Wait | Act | SwitchOver | Stop
 
 
@@ -273,7 +274,7 @@ class MemberChange:
         if step := self._until_healthy() or (self._hand_over() if is_member else None):
             return step
         if self.section.remove and self.listed:
-            return self._act("remove", f"remove {self.name} from the group")
+            return replace(self._act("remove", f"remove {self.name} from the group"), irreversible=NO_RETURN)
         why = f"{self.name} was removed from its group"
         if not self.is_scaled:
             return self._retain(why) or self._scale()
@@ -321,7 +322,10 @@ class MemberChange:
         detail = next(own, "") if self.member.in_sync else why_not_in_sync(self.member)
         until, hint = f"until {self.name} has joined and caught up", self.view.diagnose_hint(self.ordinal)
         if self.view.unready([self.ordinal]) and self.member.state is None:
-            return Wait(f"until {self.name} has started", WITHIN if self.member.is_down else CATCH_UP, hint)
+            about = (self.view.pods.get(self.ordinal, self.view.obj),)  # The StatefulSet tells why it creates no pod.
+            return Wait(
+                f"until {self.name} has started", WITHIN if self.member.is_down else CATCH_UP, hint, about=about
+            )
         return Wait(until, CATCH_UP, hint, detail=detail) if detail else None
 
     def _next_member(self) -> Do:
@@ -331,6 +335,8 @@ class MemberChange:
         assert self.view.obj is not None
         size, label = self.change.next_size, self.view.ref.argument
         scale = Do.patch(f"scale {label} to {size}", self.view.obj, {"spec": {"replicas": size}})
+        if not (self.change.grows or self.section.remove):
+            scale = replace(scale, irreversible=NO_RETURN)
         if not self.change.committed:
             return scale
         sync = replace(scale, summary=f"you commit `replicas: {size}` for {label}")

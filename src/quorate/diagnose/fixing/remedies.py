@@ -16,6 +16,7 @@ from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.rollouts import (
     KINDS_WITH_REVISIONS,
     blocking_pods,
+    downgrade_of,
     failing_pods,
     last_healthy,
     template_of,
@@ -23,7 +24,7 @@ from quorate.diagnose.rollouts import (
 )
 from quorate.diagnose.workload import REVISION_RESOURCES, Revision
 from quorate.kube import Obj, go_yaml
-from quorate.kube.claims import reclaim_policy, requested_storage, storage_class_name, volume_name
+from quorate.kube.claims import annotation, reclaim_policy, requested_storage, storage_class_name, volume_name
 from quorate.kube.objects import (
     containers_in,
     controller_of,
@@ -41,10 +42,13 @@ from quorate.kube.pod import claim_names, condition, is_terminating
 from quorate.kube.quantity import add, compare, parse
 from quorate.kube.quota import usage
 from quorate.kube.stateful_sets import claim_templates, ordinals
+from quorate.model.command import quorate
 from quorate.model.evidence import ListRequest
 from quorate.model.external_owners import managed_fields_of
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch, Remedy, Wait, cordon, pod_template_path, scale
 from quorate.model.pod_state import PodState
+from quorate.model.status.unfinished import recorded_in
+from quorate.model.storage.claim_usage import DELETE_AFTER, claims_of
 from quorate.model.wording import plural, verb
 
 
@@ -134,6 +138,8 @@ class RemedyKind:
 REMEDIES: dict[str, RemedyKind] = {}
 NODES = ListRequest("nodes", "cluster")
 TO_REVISION = "the revision's number (kubectl rollout history) or name; default: the last healthy one"
+DISRUPTIVE_FIELDS = ("replicas", "ordinals", "template", "updateStrategy")
+"""The fields of a spec that decide which pods run. All are mutable."""
 ONLY_THE_TEMPLATE = "a rollback restores only the template: replicas, strategy and data stay as they are"
 
 
@@ -167,6 +173,8 @@ def _revision(context: RemedyContext) -> Revision:
         raise RemedyError(f"{f'{case.resource} has no revision {to}' if to else unknown} (known: {known})")
     if template_of(case.kind, found) == case.template:
         raise RemedyError(f"{case.resource} is already at revision {found.number}")
+    if reason := downgrade_of(case, found):
+        raise RemedyError(reason)
     return found
 
 
@@ -395,9 +403,19 @@ def _recreate(case: Case, context: RemedyContext) -> Plan:
             raise RemedyError(f"--param {path}: its pods would be orphaned")
         if not path.startswith("spec."):
             raise RemedyError(f"--param {path}: only fields under spec can be changed")
+        if path.split(".")[1] in DISRUPTIVE_FIELDS:
+            raise RemedyError(
+                f"--param {path}: that may restart or remove pods, and needs no re-creation: "
+                f"use {quorate('rollout')} or {quorate('resize')}"
+            )
         spec = _set(spec, path.split(".")[1:], _value(value), path)
     if spec == case.spec:
         raise RemedyError(f"{case.resource} already has these values")
+    serving = [pod for pod in case.outdated if pod.is_healthy]
+    if serving and case.kind == "StatefulSet" and case.strategy != "OnDelete":
+        raise RemedyError(
+            f"a new {case.resource} would forget the older revision of {names(serving)}: finish the rollout first"
+        )
     new = {
         "apiVersion": case.obj["apiVersion"],
         "kind": case.obj["kind"],
@@ -540,6 +558,8 @@ def _uncordon(case: Case, context: RemedyContext) -> Plan:
     name = name_of(node)
     if not node["spec"].get("unschedulable"):
         raise RemedyError(f"{name} is not cordoned")
+    if drain := recorded_in(node):
+        raise RemedyError(f"{drain.text}: to end it, run {drain.abort}")
     if (condition(node, "Ready") or {}).get("status") not in (None, "True"):
         raise RemedyError(f"{name} is not ready: pods would go to a node that cannot run them")
     return Plan.of(
@@ -671,12 +691,26 @@ def _remove_claim(case: Case, context: RemedyContext) -> Plan:
             raise RemedyError(f"{resource} could not be read, so PVC {name} may be in use")
     if user := next(_users(case, claim), ""):
         raise RemedyError(f"PVC {name} is in use: {user}")
+    _check_unneeded(case, name)
     volume = case.evidence.get(VOLUMES, "", volume_name(claim))
     risk = "its volume is kept (Retain), released and not bound to a PVC"
     if reclaim_policy(volume or {"spec": {}}) != "Retain":
         risk = f"its volume {volume_name(claim) or '(none)'} is deleted with it: the data is permanently lost"
     plan = Plan.of(f"delete PVC {name}", Delete(ObjectRef.of(claim)), claim, risk, irreversible="the PVC is deleted")
     return replace(plan, facts=_holds(claim, volume), needs_yes=True)
+
+
+def _check_unneeded(case: Case, name: str) -> None:
+    """Raise RemedyError if a PVC that nothing mounts is still needed, or the user wants it kept."""
+    claim = next(one for one in claims_of(case.evidence, case.namespace) if name_of(one.obj) == name)
+    if claim.users:
+        raise RemedyError(f"PVC {name} is in use by {claim.users[0]}")
+    if claim.idle == "stopped":
+        raise RemedyError(f"{claim.owner} is stopped, and needs PVC {name} when it runs again")
+    is_due = claim.delete_after is not None and claim.delete_after <= case.now
+    if annotation(claim.obj, DELETE_AFTER) and not is_due:
+        unmark = quorate("claims", "unmark", name, n=case.namespace)
+        raise RemedyError(f"PVC {name} is marked to be kept; to delete it now, first run: {unmark}")
 
 
 def _holds(claim: Obj, volume: Obj | None) -> tuple[str, ...]:

@@ -19,9 +19,9 @@ from quorate.engine.session import Console, Proposal, Session
 from quorate.engine.steps import RefusedError
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kube.objects import WORKLOADS, controller_of, namespace_of
+from quorate.kube.objects import WORKLOADS, controller_of, name_of, namespace_of
 from quorate.kube.pod import claim_names
-from quorate.kube.stateful_sets import CLAIMS
+from quorate.kube.stateful_sets import CLAIMS, split_claim_name, template_names
 from quorate.kube.suggestions import nearest
 from quorate.model.command import command
 from quorate.model.discovery import application_of
@@ -288,12 +288,18 @@ def _touched_workloads(evidence: Evidence, plan: Plan) -> list[ObjectRef]:
         ref = step.action.ref
         if ref.resource == CLAIMS:
             objects += (pod for pod in evidence.list("pods", ref.namespace) if ref.name in claim_names(pod))
+            objects += (obj for obj in evidence.list("statefulsets.apps", ref.namespace) if _is_claim_of(obj, ref.name))
         elif step.expected is not None and ref.kind in ("Pod", *WORKLOADS):
             objects.append(step.expected)
     workloads = [obj for obj in objects if obj["kind"] == "StatefulSet"]  # At 0 replicas it has no application.
     for application in filter(None, (application_of(evidence, obj) for obj in objects)):
         workloads += (workload.obj for workload in application.workloads)
     return list(dict.fromkeys(map(ObjectRef.of, workloads)))
+
+
+def _is_claim_of(statefulset: Obj, claim: str) -> bool:
+    prefixes = (f"{template}-{name_of(statefulset)}" for template in template_names(statefulset))
+    return split_claim_name(claim)[0] in prefixes
 
 
 def _only(request: FixRequest, diagnoses: Iterable[Diagnosis]) -> FixRequest:

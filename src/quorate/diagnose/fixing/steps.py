@@ -72,6 +72,8 @@ class FixSteps:
         self._is_unanswered = False
         """Whether the present step was sent, and the server has not said what became of it."""
         self._after_error: Wait | Stop | None = None
+        self._deleted: dict[ObjectRef, Obj] = {}
+        """An object that is created again gets the field managers of its predecessor."""
 
     def preview(self) -> list[StepResult]:
         """Try each step at the gate, and with a server-side dry run."""
@@ -152,7 +154,9 @@ class FixSteps:
         if self._is_unanswered and _has_taken_effect(step, obj):
             return None
         write = Do(step.summary, action, on_error=self._on_error, irreversible=step.irreversible)
-        if not isinstance(action, Create):
+        if isinstance(action, Create):
+            write = replace(write, before=self._deleted.get(action.ref))
+        else:
             if reason := _why_obsolete(step, obj):
                 return Stop(reason)
             assert obj is not None
@@ -161,6 +165,8 @@ class FixSteps:
                 return self._blocked(step, clearance.blocker)
             if clearance.first:
                 return clearance.first
+            if isinstance(action, Delete):
+                self._deleted[action.ref] = obj
             # The status of a pod changes all the time.
             version = "" if action.ref.kind == "Pod" else obj["metadata"]["resourceVersion"]
             write = replace(write, uid=uid_of(obj), version=version, before=obj if isinstance(action, Patch) else None)

@@ -11,8 +11,9 @@ from quorate.model.application import Application, Decision
 from quorate.model.discovery import application_of
 from quorate.model.disruption import Disruption, disruptions_in
 from quorate.model.evidence import Evidence
-from quorate.model.fix import Action, Delete, Manual, ObjectRef, Patch, value_at
+from quorate.model.fix import Action, Delete, Manual, ObjectRef, Patch, changes_template, value_at
 from quorate.model.storage.copies import Copies, logged_by
+from quorate.model.upgrades.revisions import unsupported_successor
 from quorate.model.wording import join_words
 from quorate.model.workload import claims_of
 
@@ -37,6 +38,15 @@ def decisions(evidence: Evidence, actions: Sequence[Action]) -> Iterator[Decisio
             yield from _released_claims(evidence, stopped)
             if not _is_scale_down(disruption):  # To stop a member is the way to keep its data as it is.
                 yield may_restart(evidence, stopped)
+        if not any(map(changes_template, actions)):  # Otherwise the template that was held back is replaced.
+            yield from _unsupported_versions(evidence, disruption)
+
+
+def _unsupported_versions(evidence: Evidence, disruption: Disruption) -> Iterator[Decision]:
+    are_replaced = disruption.is_rolling or disruption.obj["kind"] == "Pod"
+    for pod in disruption.pods if are_replaced else ():
+        if reason := unsupported_successor(evidence, pod, is_released=disruption.is_rolling):
+            yield Decision(False, reason, "Correct the pod template first")
 
 
 def _deleted_object(evidence: Evidence, action: Action) -> Obj | None:

@@ -16,6 +16,7 @@ from uuid import uuid4
 
 import msgspec
 
+from quorate.engine.ownership import hand_back_now
 from quorate.errors import QuorateError
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration, Instant
@@ -225,7 +226,8 @@ class Journal:
                 return
             try:
                 body = {"spec": patch(spec_of(found)), "metadata": {"annotations": annotations} if annotations else {}}
-                self._writer.send(Patch(ref, body), "", found["metadata"]["resourceVersion"], False)
+                patched = self._writer.send(Patch(ref, body), "", found["metadata"]["resourceVersion"], False)
+                hand_back_now(self._writer, found, patched)
                 return
             except RequestError as error:
                 if error.code != 409 or not attempts_left:
