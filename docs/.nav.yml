@@ -41,6 +41,7 @@ nav:
       - concepts/simulated-and-measured.md
       - concepts/predicted-and-observed.md
       - concepts/changes.md
+      - concepts/public-charts.md
       - concepts/upgrades.md
       - concepts/permissions.md
       - concepts/api-requests.md

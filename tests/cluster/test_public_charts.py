@@ -63,7 +63,7 @@ CHARTS = {
         "nats", "db-nats", "nats", "db-nats", "config.jetstream.fileStore.pvc.size", tag_key="container.image.tag"
     ),
     "etcd": Chart("etcd", "db-etcd", "etcd", "db-etcd", "storage.requestedSize"),
-    "valkey": replace(VALKEY, known_loss="its pods are Ready before the Sentinels can resolve their names"),
+    "valkey": replace(VALKEY, known_loss="its pods can be Ready before the Sentinels resolve their names"),
 }
 """The slowest come first."""
 AT_ONCE = 3
