@@ -157,5 +157,6 @@ def test_restore_test(cluster: Cluster, killed: Killed) -> None:
         assert cluster.get(f"namespace/{restore_namespace(NAMESPACE, 'db')}") is None
         assert everything() == before
     assert killed(6, *drill)
+    cluster.advance("3m")  # until its lock has expired
     assert not killed(NEVER, *drill)
     assert everything() == before

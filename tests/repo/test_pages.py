@@ -19,7 +19,7 @@ ROOT = Path(__file__).parents[2]
 DOCS = ROOT / "docs"
 PAGES = sorted(p for p in (*ROOT.glob("*.md"), *DOCS.rglob("*.md")) if p.parent != make_reference.FOLDER)
 each_page = pytest.mark.parametrize("page", PAGES, ids=[str(p.relative_to(ROOT)) for p in PAGES])
-OPTIONS_OF_OTHERS = {"--storage.tsdb.retention.time"}
+OPTIONS_OF_OTHERS = {"--force-conflicts", "--frozen", "--storage.tsdb.retention.time"}
 
 
 @each_page
