@@ -63,6 +63,7 @@ CHARTS = {
         "nats", "db-nats", "nats", "db-nats", "config.jetstream.fileStore.pvc.size", tag_key="container.image.tag"
     ),
     "etcd": Chart("etcd", "db-etcd", "etcd", "db-etcd", "storage.requestedSize"),
+    "cloudpirates-etcd": Chart("cloudpirates-etcd", "db-etcd", "etcd", "db-etcd", "persistence.size"),
     "valkey": replace(VALKEY, known_loss="its pods can be Ready before the Sentinels resolve their names"),
 }
 """The slowest come first."""
