@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 import pytest
+from tests.model.test_application import specs, stateful_set
 from tests.recorded_members import RECORDINGS, load, replay
 
 from quorate.engine.group_view import GroupView
@@ -10,7 +11,7 @@ from quorate.engine.restarts import Restarts
 from quorate.engine.view import SetView
 from quorate.kube.pod import is_ready
 from quorate.model.fix import Delete, ObjectRef
-from quorate.model.gate import NO_TOLERANCE, NOT_ASKED, OUTAGE, Gate, gate, has_answers
+from quorate.model.gate import NO_TOLERANCE, NOT_ASKED, OUTAGE, Gate, gate, has_answers, needs_answers
 from quorate.model.status.answers import Answer
 from quorate.model.status.group import GroupStatus
 
@@ -52,3 +53,19 @@ def test_a_leader_that_answers_late_stays(outcome: str, ready: bool) -> None:
     evidence, _ = replay(recording)
     late = replace(evidence, answers={**evidence.answers, (application.namespace, leader.name): [Answer(outcome)]})
     assert not gate(late, [Delete(ObjectRef.of(leader.pod))])
+
+
+@pytest.mark.parametrize(
+    ("image", "replicas", "expected"),
+    [
+        ("cassandra:5", 3, True),
+        ("etcd:v3.5.16", 3, True),
+        ("etcd:v3.5.16", 1, False),
+        ("memcached:1", 3, False),
+        ("prom/prometheus:v3.0.0", 2, False),
+        ("prom/alertmanager:v0.28.0", 3, False),
+    ],
+)
+def test_only_members_that_must_catch_up_have_to_answer(image: str, replicas: int, expected: bool) -> None:
+    (application,) = specs(stateful_set("db", image, replicas))
+    assert needs_answers(application) == expected

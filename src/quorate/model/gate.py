@@ -142,7 +142,9 @@ class Gate:
 
 def needs_answers(application: Application) -> bool:
     """Whether an application is known to replicate, so that a Ready pod does not show that its member is in sync."""
-    if application.is_single or not application.is_known or application.software.leadership == "separate":
+    if application.is_single or not application.is_known:
+        return False
+    if application.software.leadership == "separate" or application.software.replication.independent:
         return False
     return application.holds_data or application.rules.votes > 1
 

@@ -167,6 +167,8 @@ class Replication(Section):
     """The other shards accept writes while one is completely down."""
     writes_anywhere: bool = False
     """New data goes to the available members, so that writes need no others."""
+    independent: bool = False
+    """Each member serves without copying data from the others, so that a Ready pod has nothing to catch up with."""
     zone_aware_if: Pattern = ""
     """Replicas are spread over zones."""
     waits_for_all: bool = False

@@ -104,8 +104,7 @@ member-down:
 member-unresponsive:
   title: A member does not respond
   description: The server of a member runs, but does not answer a query in time.
-  do: >-
-    Check its log, its CPU throttling, and the latency of its volume.
+  do: Check its log, its CPU throttling, and the latency of its volume
   steps:
     restart-pod: If it hangs, restart it
   risk: it may be busy with a recovery, which a restart begins again; what is only in its memory is lost

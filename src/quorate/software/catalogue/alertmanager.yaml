@@ -4,6 +4,7 @@ recognise:
 - images: [alertmanager]
 replication:
   needed: one
+  independent: true
   synchronous: false
 failover:
   votes: one

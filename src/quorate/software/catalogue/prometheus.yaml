@@ -6,6 +6,7 @@ server:
   programs: [prometheus]
 replication:
   needed: one
+  independent: true
   synchronous: false
   enable-with: a second Prometheus with the same targets
 failover:

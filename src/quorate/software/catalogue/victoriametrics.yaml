@@ -15,6 +15,7 @@ server:
   metrics: {vm: VictoriaMetrics}
 replication:
   needed: one
+  independent: true
   factor-setting: replication-factor
   writes-anywhere: true
   enable-with: a replicationFactor of 2 for vminsert and vmselect
