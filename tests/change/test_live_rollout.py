@@ -42,12 +42,12 @@ class Release:
         self.cluster.apply(obj)
         self.cluster.advance("4m")
 
-    def rollout(self, *words: str, queries: bool = False) -> Obj:
+    def rollout(self, *words: str, queries: bool = False, name: str = "db") -> Obj:
         options = ["--min-ready=1s", "--exec" if queries else "--no-exec", "-o", "json", "-n", NAMESPACE]
         if "--dry-run" not in words:
             options.append("--yes")
         with pytest.raises(SystemExit):
-            main(["rollout", *words, "sts/db", *options, "--kubeconfig", str(self.cluster.kubeconfig)])
+            main(["rollout", *words, f"sts/{name}", *options, "--kubeconfig", str(self.cluster.kubeconfig)])
         return json.loads(self.capsys.readouterr().out)
 
     @property
@@ -265,3 +265,20 @@ def test_a_plan_marks_the_restart_that_deletes_data(release: Release) -> None:
 def test_finalizers_do_not_matter_to_a_rollout(release: Release) -> None:
     release.apply("db:1", finalizers=["example.com/backup"])
     assert release.rollout("restart", "--dry-run")["state"] == "planned"
+
+
+def test_a_rollout_locks_the_other_statefulsets_of_its_database(release: Release) -> None:
+    for name, image in {"db": "patroni:4", "standby": "patroni:4", "cache": "memcached:1"}.items():
+        obj = statefulset(replicas=2, selector={"matchLabels": {"app": name}})
+        obj["metadata"]["name"] = name
+        obj["spec"]["template"]["metadata"]["labels"] = {"app": name}
+        obj["spec"]["template"]["spec"]["containers"][0]["image"] = image
+        release.cluster.apply(obj)
+    release.cluster.advance("4m")
+    assert release.rollout("restart", "--canary")["state"] == "paused"
+    refused = release.rollout("restart", name="standby")
+    assert refused["state"] == "refused"
+    assert "a rollout of statefulset/db is in progress" in str(refused)
+    assert release.rollout("restart", "--dry-run", name="cache")["state"] == "planned"
+    assert release.rollout("abort")["state"] == "done"
+    assert release.rollout("restart", name="standby")["state"] == "done"
