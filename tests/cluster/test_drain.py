@@ -37,6 +37,8 @@ USER = "drainer"
 
 @pytest.fixture(scope="module")
 def systems(cluster: Cluster) -> Iterator[dict[str, System]]:
+    if not cluster.kubectl("get", "node", CLIENTS, "--ignore-not-found"):
+        pytest.skip("it needs a lab with four nodes")
     with ExitStack() as stack:
         stack.callback(cluster.kubectl, "uncordon", CLIENTS, *DRAINED)
         found = {m: System(cluster, stack.enter_context(cluster.namespace(m)), m, SYSTEMS[m][0]) for m in SYSTEMS}
