@@ -7,11 +7,12 @@ from typing import Any
 
 import pytest
 from tests.change.cluster import NAMESPACE, KilledError, MortalWriter, Obj, Writer, statefulset
-from tests.change.group import OLD, Group, fails, reports
+from tests.change.group import NEW, OLD, Group, fails, reports
 
 from quorate.change import drain
 from quorate.change.drain import Drain, DrainOptions, Record
 from quorate.change.drain_plan import Plan, make_plan
+from quorate.engine.restarts import DNS_SECONDS
 from quorate.engine.steps import Done, Stop
 from quorate.kube.budgets import BUDGETS, is_healthy
 from quorate.kube.clock import MINUTE, SECOND
@@ -695,3 +696,23 @@ def test_a_member_stays_if_its_successor_would_refuse_the_data() -> None:
     assert scene.plan.is_refused and "8.0 to 6.2" in scene.plan.left[0].reason
     scene.prepare("node-0", ignore_problem=["unsupported-version"])
     assert not scene.plan.left
+
+
+@pytest.mark.parametrize(("min_ready_seconds", "expected"), [(0, DNS_SECONDS), (90, 90)])
+def test_a_member_that_is_not_queried_gets_time_before_the_next_goes(min_ready_seconds: int, expected: int) -> None:
+    scene = Scene()
+    scene.world.client().patch("statefulsets.apps", NAMESPACE, "db", {"spec": {"minReadySeconds": min_ready_seconds}})
+    scene.world.run_for(2 * MINUTE)
+    assert scene.drain(*BOTH, exec=False) == {}
+    assert scene.time_of("evict db-1") - scene.time_of("evict db-0") >= expected * SECOND
+
+
+def test_the_plan_says_that_a_pod_comes_back_with_another_version() -> None:
+    scene = Scene()
+    for image, strategy in ((OLD, "RollingUpdate"), (NEW, "OnDelete")):
+        spec = {"updateStrategy": {"type": strategy, "rollingUpdate": None}, "template": template("db", image)}
+        spec["template"]["spec"]["containers"][0]["volumeMounts"] = [{"name": "data", "mountPath": "/data"}]
+        scene.world.client().patch("statefulsets.apps", NAMESPACE, "db", {"spec": spec})
+        scene.world.run_for(5 * MINUTE)
+    scene.prepare(scene.pods["db-0"]["spec"]["nodeName"])
+    assert f"db-0 in shop is not only moved: it comes back with {NEW}" in scene.plan.notes

@@ -198,7 +198,8 @@ def test_an_upgrade_during_a_paused_rollout_is_taken_over(release: Release) -> N
     release.apply("db:1")
     release.rollout("--image=db:2", "--canary")
     release.apply("db:3")
-    assert "To roll that one out instead" in str(release.rollout("resume"))
+    refused = release.rollout("resume")
+    assert (refused["state"], *refused["commands"]) == ("refused", "roll out the applied template")
     assert release.rollout()["state"] == "done"
     assert release.images == ["db:3"] * 3
     assert release.obj["spec"]["updateStrategy"] == {"type": "RollingUpdate"}
@@ -282,3 +283,22 @@ def test_a_rollout_locks_the_other_statefulsets_of_its_database(release: Release
     assert release.rollout("restart", "--dry-run", name="cache")["state"] == "planned"
     assert release.rollout("abort")["state"] == "done"
     assert release.rollout("restart", name="standby")["state"] == "done"
+
+
+def test_a_check_that_has_failed_is_not_dropped_by_a_resume(release: Release) -> None:
+    release.apply("db:1")
+    stopped = release.rollout("--image=db:2", "--check-command=test $POD = none")
+    assert stopped["state"] == "stopped"
+    assert "--check-command 'test $POD = none'" in stopped["commands"]["resume"]
+    refused = release.rollout("resume")
+    assert "have not passed on db-2" in refused["result"]
+    assert "--check-command <your check>" in refused["commands"]["resume"]
+    assert release.images == ["db:1", "db:1", "db:2"]
+    assert release.rollout("abort", "--dry-run")["state"] == "planned"
+    assert release.rollout("resume", "--check-command=true")["state"] == "done"
+
+
+def test_a_resume_after_a_checked_canary_says_that_it_has_no_checks(release: Release) -> None:
+    release.apply("db:1")
+    release.rollout("--image=db:2", "--canary", "--check-command=true")
+    assert "without the checks" in str(release.rollout("resume", "--dry-run")["notes"])

@@ -33,7 +33,7 @@ from quorate.simulator.world import World, create_world, world_from_bytes
 
 Obj = dict[str, Any]
 PLAN = {"batch": 1, "dwell": 30, "deadline": 600, "stop_at": -1, "committed": False, "leader": "", "budgets": True}
-PLAN |= {"queries": False, "switchover": True, "ignored": [], "needs_checks": False}
+PLAN |= {"queries": False, "switchover": True, "ignored": [], "has_checks": False, "needs_checks": False}
 STATEFULSETS, CLAIMS = "statefulsets.apps", "persistentvolumeclaims"
 
 

@@ -93,7 +93,7 @@ def test_a_change_runs_and_names_what_was_not_checked(
 
 def test_what_needs_cluster_rights_is_refused_before_any_write(run: Run, writes: list[str]) -> None:
     options = ("--storage-class retained", "--storage 500Mi", "--zone zone-a", "--adopt old", "--replicas 2")
-    for line in (*(f"resize sts/db {option}" for option in options), "drain node-1"):
+    for line in (*(f"resize sts/db {option}" for option in options), "drain node-1", "claims restore-test sts/db"):
         result = run(f"{line} --yes")
         assert result.code != 0
         assert "which no role in a namespace gives" in result.out + result.err, line

@@ -42,7 +42,7 @@ def test_a_resize_of_a_healthy_set_is_a_problem() -> None:
     found = begun("resize")
     assert found.exit_code == 1
     [finding] = found.findings
-    assert "a resize of statefulset/db is in progress or was interrupted" in finding.sentence
+    assert "a resize of statefulset/db is in progress, paused or interrupted" in finding.sentence
     assert shell_lines(finding.advice.steps) == ("quorate resize resume statefulset/db -n prod",)
 
 

@@ -23,7 +23,7 @@ from quorate.change.drain_groups import (
 from quorate.engine.first_answers import MemberOptions
 from quorate.engine.group_view import READ, GroupReader, GroupView
 from quorate.engine.record import DamagedRecordError, kind_of
-from quorate.engine.restarts import Restarts
+from quorate.engine.restarts import DNS_SECONDS, Restarts
 from quorate.engine.runner import NOT_FOUND, TEMPORARY, Event, Show, run_steps
 from quorate.engine.steps import Do, Done, Stop, SwitchOver, Wait
 from quorate.engine.view import CONFIG_MAPS, SetView, record_ref
@@ -43,13 +43,14 @@ from quorate.kube.objects import (
     status_of,
     uid_of,
 )
-from quorate.kube.pod import claim_names, condition, is_finished, is_ready, is_terminating, node_of
+from quorate.kube.pod import available_at, claim_names, condition, is_finished, is_ready, is_terminating, node_of
 from quorate.kube.stateful_sets import (
     CLAIMS,
     PODS,
     RECORD_LABEL,
     is_on_delete,
     is_unobserved,
+    min_ready_seconds,
     ordinals,
     partition_of,
     pod_name,
@@ -60,7 +61,7 @@ from quorate.model.command import kubectl, quorate
 from quorate.model.events import deleted_at
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Delete, Evict, ObjectRef
-from quorate.model.gate import outage_without
+from quorate.model.gate import needs_answers, outage_without
 from quorate.model.redaction import sanitize
 from quorate.model.status.unfinished import DRAIN_RECORD
 from quorate.model.storage.directories import Mount, mounts_of
@@ -694,4 +695,15 @@ class Drain:
         stays_down = uid_of(pod) in self.pending and not application.is_single
         if stays_down and (outage := outage_without(application, name)):
             return Stop(f"it cannot start on another node, and {outage}")
-        return step
+        return next(self._until_peers_are_available(pod, application), step)
+
+    def _until_peers_are_available(self, pod: Obj, application: Application) -> Iterator[Wait]:
+        """Evictions and PDBs ignore minReadySeconds, and a check of the user's may pass before DNS has a new address."""
+        if not is_ready(pod):
+            return
+        for workload in application.workloads:
+            seconds = max(min_ready_seconds(workload.obj), DNS_SECONDS if needs_answers(application) else 0)
+            for peer in workload.pods:
+                if peer is not pod and (available_at(peer, seconds) or 0) > self.writer.server_time:
+                    until = f"until {name_of(peer)} has been ready for {human_duration(seconds * SECOND)}"
+                    yield Wait(until, self.timeout + seconds * SECOND)

@@ -33,7 +33,7 @@ from quorate.model.gate import outage_without
 from quorate.model.pod_owner import owner_of
 from quorate.model.storage.directories import data_directories
 from quorate.model.storage.local_data import volumes_with_data
-from quorate.model.upgrades.revisions import unsupported_successor
+from quorate.model.upgrades.revisions import successor_steps, unsupported_successor
 from quorate.model.wording import join_words, some
 from quorate.sources.cluster.connection import RequestError
 
@@ -88,6 +88,9 @@ def make_plan(state: Evidence, run: Drain, place: Place, *, dry_run: bool = Fals
     plan.notes += _simulate(state, run, place, replaced)
     for pod in pods:
         _plan_pod(plan, pod, owners.get(uid_of(pod)))
+    for pod in run.planned:
+        for step in successor_steps(state, pod):
+            plan.notes.append(f"{name_of(pod)} in {namespace_of(pod)} is not only moved: it comes back with {step.new}")
 
     for application in applications:
         own = [pod for pod in run.planned if owners.get(uid_of(pod)) is application]

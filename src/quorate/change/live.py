@@ -41,7 +41,7 @@ from quorate.kube.objects import uid_of
 from quorate.kube.stateful_sets import ordinals
 from quorate.kube.times import human_duration
 from quorate.kube.versions import out_of_range, parse_version
-from quorate.model.command import Command, describe, get
+from quorate.model.command import describe, get
 from quorate.model.fix import ObjectRef
 from quorate.model.redaction import sanitize
 from quorate.model.target import TargetError
@@ -94,6 +94,7 @@ class LiveChange:
             raise_not_found(given, self.view.ref)
         self.printer = ChangePrinter(machine.kind, [self.view.ref], given, output)
         self.end = self.printer.end
+        self.next_commands = machine.next_commands(self.view.ref)
         copied = () if given.is_live else (request.resource for request in COPIED)
         self.unread = ", ".join(resource for resource in copied if not given.snapshot.was_read(resource, namespace))
         """The resources that the simulation uses and a dump lacks."""
@@ -349,10 +350,6 @@ class LiveChange:
                 state.notes += permissions.notes_on_unread(evidence)
             world = copy_cluster(evidence, new, infers=True)
             return rehearse_change(world, self.view.namespace, self.view.name, begin, self.machine, group)
-
-    @property
-    def next_commands(self) -> dict[str, Command]:
-        return self.machine.next_commands(self.view.ref)
 
 
 def raise_not_found(given: Input, ref: ObjectRef) -> NoReturn:

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import partial
 
 from quorate.change import drain, permissions
@@ -15,7 +15,7 @@ from quorate.engine.report import ChangePrinter
 from quorate.engine.runner import MANAGER, Show
 from quorate.engine.session import Proposal, Session
 from quorate.engine.steps import Done, RefusedError, Stop
-from quorate.engine.user_checks import UserChecks
+from quorate.engine.user_checks import CheckOptions, UserChecks
 from quorate.errors import UsageError
 from quorate.inputs.given import Input
 from quorate.kube.budgets import BUDGETS
@@ -34,14 +34,6 @@ from quorate.sources.members import Members
 from quorate.sources.prometheus import Prometheus
 
 ORDER = "Groups do not wait for each other. Who leads is asked again before each eviction, so the order may change."
-
-
-@dataclass(frozen=True)
-class CheckOptions:
-    """The user's checks of a member: a shell command, and PromQL conditions for the Prometheus of the input."""
-
-    check_command: str = ""
-    check_query: Sequence[str] = ()
 
 
 class LiveDrain:
@@ -76,14 +68,17 @@ class LiveDrain:
         self.names = tuple(map(name_of, self.nodes))
         self.printer = ChangePrinter(KIND, [*map(ObjectRef.of, self.nodes)], given, output)
 
-    @property
-    def next_commands(self) -> dict[str, Command]:
-        return {action: quorate(KIND, action, *self.names) for action in ("resume", "abort")}
+    def _next_commands(self, checks: CheckOptions) -> dict[str, Command]:
+        needs_checks = self.record is not None and any(group.needs_checks for group in self.record.groups)
+        return {
+            "resume": checks.add_checks_to(quorate(KIND, "resume", *self.names), required=needs_checks),
+            "abort": quorate(KIND, "abort", *self.names),
+        }
 
     def begin(self, options: DrainOptions, checks: CheckOptions, *, yes: bool, dry_run: bool) -> int:
         if self.record:
             return self.printer.end(
-                "refused", f"a drain of {join_words(self.names)} is in progress", (), self.next_commands
+                "refused", f"a drain of {join_words(self.names)} is in progress", (), self._next_commands(checks)
             )
         return self._start(Record(self.names, "", options), checks, yes=yes, dry_run=dry_run)
 
@@ -100,7 +95,10 @@ class LiveDrain:
             return self._none_in_progress()
         self._show_plan(self._make_plan(self.record, CheckOptions(), dry_run=False))
         return self.printer.end(
-            "in progress", f"a drain of {join_words(self.names)} is in progress", (), self.next_commands
+            "in progress",
+            f"a drain of {join_words(self.names)} is in progress",
+            (),
+            self._next_commands(CheckOptions()),
         )
 
     def abort(self, *, yes: bool, dry_run: bool) -> int:
@@ -119,7 +117,7 @@ class LiveDrain:
 
         session = self._session(resumes=True)
         outcome = session.execute(lambda: Proposal(show, partial(self._abort, session)), yes=yes, dry_run=dry_run)
-        return self.printer.report(outcome, notes, {"abort": self.next_commands["abort"]})
+        return self.printer.report(outcome, notes, {"abort": quorate(KIND, "abort", *self.names)})
 
     def _abort(self, session: Session, show: Show) -> Done | Stop:
         """An uncordon takes no pod down, so it needs no lock. Those of a drain that was killed are removed."""
@@ -151,7 +149,7 @@ class LiveDrain:
             purpose = "use them again" if self.names[1:] else "use it again"
             return self.printer.end("done", outcome.message, plan.notes, {purpose: kubectl("uncordon", *self.names)})
         has_begun = self.record is not None or plan.drain.has_begun
-        return self.printer.report(outcome, plan.notes, self.next_commands if has_begun else {})
+        return self.printer.report(outcome, plan.notes, self._next_commands(checks) if has_begun else {})
 
     def _propose(self, plan: Plan) -> Proposal:
         """Raises RefusedError. A drain that has cordoned all its nodes goes as far as it can."""
@@ -171,9 +169,9 @@ class LiveDrain:
         return result
 
     def _checks(self, options: CheckOptions) -> drain.Checks | None:
-        if not (options.check_command or options.check_query):
+        if not options.has_checks:
             return None
-        prometheus = Prometheus(self.given.prometheus) if self.given.prometheus else None
+        prometheus = Prometheus(options.prometheus) if options.prometheus else None
 
         def check(namespace: str, pod: str) -> str:
             return UserChecks(self.given.cluster, namespace, options.check_query, prometheus, options.check_command)(

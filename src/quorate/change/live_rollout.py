@@ -19,8 +19,8 @@ from quorate.engine.record import kind_of
 from quorate.engine.restarts import UNSUPPORTED_VERSION
 from quorate.engine.runner import Judge, Show, event_of
 from quorate.engine.session import Proposal, Session
-from quorate.engine.steps import Do, RefusedError, Stop, SwitchOver, Wait
-from quorate.engine.user_checks import UserChecks
+from quorate.engine.steps import Check, Do, RefusedError, Stop, SwitchOver, Wait
+from quorate.engine.user_checks import CheckOptions, UserChecks
 from quorate.engine.view import SetView, open_rollout
 from quorate.errors import UsageError
 from quorate.kube import Obj
@@ -28,10 +28,11 @@ from quorate.kube.clock import SECOND
 from quorate.kube.objects import all_containers_in, field_at, name_of, namespace_of, non_null, with_spec
 from quorate.kube.pod import node_of
 from quorate.kube.stateful_sets import is_on_delete, ordinals, partition_of
-from quorate.model.command import quorate
+from quorate.model.command import Command, quorate
 from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import ObjectRef, replace_field
 from quorate.model.gate import needs_answers
+from quorate.model.wording import plural
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
 from quorate.sources.manifests.reader import read_manifests
@@ -39,7 +40,7 @@ from quorate.sources.prometheus import Prometheus
 
 
 @dataclass(frozen=True)
-class RolloutOptions(MemberOptions):
+class RolloutOptions(CheckOptions, MemberOptions):
     """The options of the command. `min_ready` (--min-ready) and `deadline` (--timeout) are in microseconds."""
 
     image: Sequence[str] = ()
@@ -48,19 +49,12 @@ class RolloutOptions(MemberOptions):
     batch: int | None = None
     min_ready: int | None = None
     deadline: int | None = None
-    check_query: Sequence[str] = ()
-    prometheus: str | None = None
-    check_command: str = ""
     leader: str | None = None
     ignore_pdbs: bool = False
     ignore_simulation: bool = False
     committed: bool = False
     yes: bool = False
     dry_run: bool = False
-
-    @property
-    def has_checks(self) -> bool:
-        return bool(self.check_command or self.check_query)
 
     def plan_fields(self) -> dict[str, Any]:
         """Return the fields of the Plan that were given."""
@@ -70,6 +64,7 @@ class RolloutOptions(MemberOptions):
             "batch": self.batch,
             "leader": self.leader and self.leader.removeprefix("pod/"),
             "budgets": False if self.ignore_pdbs else None,
+            "has_checks": True if self.has_checks else None,
         }
         return non_null(of_plan)
 
@@ -124,6 +119,7 @@ def _begin(change: LiveChange, start: _Start, judge: Judge, options: RolloutOpti
     """Query the members, and run the rollout. Returns the exit code. Raises RefusedError."""
     view = change.view
     assert view.obj is not None
+    change.next_commands = {verb: options.add_checks_to(command) for verb, command in change.next_commands.items()}
     first = change.ask_first(options, pods=[view.members[i] for i in start.members])
     check_group(view, first.group, options.ignore_problem)
     pods = [view.pods[i] for i in start.members if i in view.pods]
@@ -254,6 +250,7 @@ def _act(change: LiveChange, verb: str, judge: Judge, options: RolloutOptions) -
         return change.end("refused", text, (), take_over if view.outdated and not view.is_rolling else diagnose)
     if (exit_code := change.unless_in_progress()) is not None:
         return exit_code
+    change.next_commands = _next_commands(view, options)
     if verb == "status":
         return _status(change, options.exec)
     is_aborted = change_of(view).aborting
@@ -266,9 +263,27 @@ def _act(change: LiveChange, verb: str, judge: Judge, options: RolloutOptions) -
     if verb == "pause":
         return _pause(change, dry_run=options.dry_run)
     try:
-        return _continue(change, verb, judge, options)
+        notes = _check_abort(change, options) if verb == "abort" or is_aborted else ()
     except RefusedError as error:
-        return change.end("refused", str(error), (), {"resume": change.next_commands["resume"]})
+        forward = {purpose: command for purpose, command in change.next_commands.items() if purpose != "abort"}
+        return change.end("refused", str(error), (), forward)
+    try:
+        return _continue(change, verb, judge, options, notes)
+    except RefusedError as error:
+        return change.end("refused", str(error), (), change.next_commands)
+
+
+def _next_commands(view: SetView, options: RolloutOptions) -> dict[str, Command]:
+    """Return the commands that end the rollout in progress, by purpose."""
+    plan = change_of(view).settings
+    if _is_overtaken(view):
+        take_over = quorate("rollout", view.ref.argument, n=view.namespace)
+        return {"roll out the applied template": options.add_checks_to(take_over, required=plan.has_checks)}
+    commands = machine.MACHINE.next_commands(view.ref)
+    return {
+        "resume": options.add_checks_to(commands["resume"], required=plan.has_checks),
+        "abort": options.add_checks_to(commands["abort"], required=plan.needs_checks),
+    }
 
 
 def _pause(change: LiveChange, *, dry_run: bool) -> int:
@@ -312,12 +327,29 @@ def _check_abort(change: LiveChange, options: RolloutOptions) -> tuple[str, ...]
     )
 
 
-def _continue(change: LiveChange, verb: str, judge: Judge, options: RolloutOptions) -> int:
+def _check_resume(view: SetView, options: RolloutOptions) -> tuple[str, ...]:
+    """Return the notes for the plan of a rollout that goes on. Raises RefusedError."""
+    recorded = change_of(view)
+    if _is_overtaken(view):
+        raise RefusedError(f"another client changed the pod template of {view.ref.argument}")
+    if options.has_checks or not recorded.settings.has_checks:
+        return ()
+    unverified = machine.pod_names(view, machine.unverified_members(view, recorded))
+    if unverified and not recorded.settings.needs_checks:  # Otherwise `ask_first` demands checks or --no-exec.
+        raise RefusedError(
+            f"the checks of this rollout have not passed on {unverified}. They are not stored, so pass them again.",
+            "To go on without them, add --check-command true.",
+        )
+    return ("the remaining pods are updated without the checks that this rollout had, unless you pass them again",)
+
+
+def _continue(change: LiveChange, verb: str, judge: Judge, options: RolloutOptions, notes: Sequence[str]) -> int:
     """Resume or abort the rollout in progress. Returns the exit code. Raises RefusedError."""
     view = change.view
     recorded = change_of(view)
     goes_back = verb == "abort" or recorded.aborting
-    notes = _check_abort(change, options) if goes_back else ()
+    if not goes_back:
+        notes = _check_resume(view, options)
     if recorded.aborting and verb != "abort":
         notes = ("the rollout was aborted: this continues the rollback", *notes)
     first = FirstAnswers()
@@ -341,6 +373,7 @@ def _continue(change: LiveChange, verb: str, judge: Judge, options: RolloutOptio
 def _status(change: LiveChange, queries: bool | None) -> int:
     """Report the progress, why pods are not ready, and how to resume or abort."""
     view, state, lines = change.view, "in progress", [machine.describe(change.view)]
+    recorded = change_of(view)
     decision = change.next_step(queries)
     if machine.hold(view) is not None:
         lines.append(
@@ -350,6 +383,10 @@ def _status(change: LiveChange, queries: bool | None) -> int:
     if isinstance(decision, Stop):
         state = "paused" if decision.wanted else "stopped"
         lines.append(decision.reason)
+    elif recorded.settings.stop_at >= 0 and not recorded.aborting:
+        lines.append(f"it pauses at {plural(recorded.settings.stop_at, 'pod')}, until you resume it")
+    if isinstance(decision, Check) and recorded.settings.has_checks:
+        lines.append(f"next step: your checks have to pass on {', '.join(decision.pods)}")
     if isinstance(decision, Wait) and decision.detail:
         lines.append(f"waiting {decision.with_hint}")
     if isinstance(decision, SwitchOver):

@@ -8,7 +8,7 @@ from typing import Literal
 
 import orjson
 
-from quorate.change import restore
+from quorate.change import permissions, restore
 from quorate.change.backups import OF_RESTORE, RESTORES, Backup, read_newest_backup
 from quorate.change.live import raise_not_found
 from quorate.change.restore import Drill, plan_drill, without_velero
@@ -347,6 +347,8 @@ class RestoreTestRun:
 
     def start(self, *, yes: bool, dry_run: bool) -> int:
         """Test the newest backup. Returns the exit code."""
+        if not dry_run:
+            permissions.require(self.writer, "a restore test", "namespaces", "create")
         with progress() as report:
             report(f"reading {self.cluster.source}")
             view = read_view(self.writer, self.namespace, self.name)

@@ -70,6 +70,7 @@ class Plan:
     queries    whether the members are queried. Then a missing answer holds the rollout back
     switchover whether a leader hands over before its restart
     ignored    the ids of the problems that do not hold a restart back
+    has_checks     whether the user has given checks. The checks themselves are not recorded
     needs_checks   whether the user's checks stand in for the members' answers, so that each pod has to pass them
     """
 
@@ -83,6 +84,7 @@ class Plan:
     queries: bool = False
     switchover: bool = True
     ignored: Sequence[str] = ()
+    has_checks: bool = False
     needs_checks: bool = False
 
 
@@ -156,6 +158,11 @@ def change_of(view: SetView) -> Change:
 def updated_members(view: SetView, change: Change) -> list[int]:
     """Return the ordinals of the pods that have had their turn."""
     return [i for i in view.members if i in view.pods and change.is_updated(view.pods[i])]
+
+
+def unverified_members(view: SetView, change: Change) -> list[int]:
+    """Return the ordinals of the updated pods that have not passed the user's checks."""
+    return [i for i in updated_members(view, change) if uid_of(view.pods[i]) not in change.judged]
 
 
 def rolling(change: Change, partition: int) -> Obj:

@@ -79,7 +79,10 @@ def _example(verb: str) -> str:
 @drain_options
 @change_options()
 def drain(given: Input, **options: Any) -> int:
-    """Drain nodes: switch leaders over, and evict one member of each group at a time."""
+    """Drain nodes: switch leaders over, and evict one member of each group at a time.
+
+    Name the nodes, or select them with -l. The pods of all namespaces are evicted.
+    """
     return _run(given, begins=True, **options)
 
 
@@ -112,9 +115,9 @@ def _was_typed(word: str) -> bool:
 
 def _run(given: Input, *, begins: bool, output: str, yes: bool, dry_run: bool, **options: Any) -> int:
     from quorate.change.drain import DrainOptions
-    from quorate.change.live_drain import CheckOptions
+    from quorate.engine.user_checks import CheckOptions
 
-    checks = CheckOptions(options.pop("check_command"), options.pop("check_query"))
+    checks = CheckOptions(options.pop("check_command"), options.pop("check_query"), given.prometheus)
     refuse_if(checks.check_query and not given.prometheus, "--check-query needs --prometheus URL")
     if (chunk_size := options.pop("chunk_size")) is not None:
         given.cluster.page_size = chunk_size

@@ -66,7 +66,7 @@ _INPUT = combined(
             complete=lambda typed: object_names(listed({**typed, "namespace": None}, "namespaces")),
         ),
         flag("-A", "--all-namespaces", "everywhere", help="All namespaces."),
-        option("-l", "--selector", help="Only workloads with these labels, e.g. app=db."),
+        option("-l", "--selector", help="Only objects with these labels, e.g. app=db."),
         option("--context", help="Kubeconfig context.", complete=contexts),
         option("--kubeconfig", type=PATH, metavar="FILE", help="Kubeconfig; by default $KUBECONFIG or ~/.kube/config."),
         option("--as", "as_user", metavar="USER", help="User or service account to impersonate."),

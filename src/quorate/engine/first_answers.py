@@ -123,7 +123,7 @@ def ask_first(
 
 def _without_answers(status: GroupStatus, options: MemberOptions) -> Iterator[str]:
     application = status.application
-    yield f"{application.name} runs replicated {application.software.name}, and {why_not_asked(status)}."
+    yield f"{application.name} is replicated ({application.software.name}), and {why_not_asked(status)}."
     yield "A pod can be Ready before its member has caught up. Stopping the next one then may stop writes, or lose some."
     if options.has_checks is not None:
         yield "To verify each pod yourself, add --check-command or --check-query."

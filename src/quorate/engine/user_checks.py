@@ -10,12 +10,39 @@ from pathlib import Path
 
 import orjson
 
+from quorate.model.command import Command, placeholder
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.prometheus import Prometheus
 from quorate.system.program_log import log_start
 
 TIMEOUT = 60
 """Seconds for a command, by default."""
+
+
+@dataclass(frozen=True)
+class CheckOptions:
+    """The user's checks as they were given. No record has them: a command must never come from a cluster."""
+
+    check_command: str = ""
+    check_query: Sequence[str] = ()
+    prometheus: str | None = None
+
+    @property
+    def has_checks(self) -> bool:
+        return bool(self.check_command or self.check_query)
+
+    def add_checks_to(self, command: Command, *, required: bool = False) -> Command:
+        """Return the command with these options. If checks are `required` and none was given, it gets a placeholder."""
+        words = []
+        if self.check_command:
+            words += ["--check-command", self.check_command]
+        for query in self.check_query:
+            words += ["--check-query", query]
+        if self.check_query and self.prometheus:
+            words += ["--prometheus", self.prometheus]
+        if required and not words:
+            words += ["--check-command", placeholder("your check")]
+        return command.followed_by(*words)
 
 
 @dataclass

@@ -50,7 +50,7 @@ class UnfinishedChange:
 
     @property
     def text(self) -> str:
-        return f"a {self.kind} of {self.target.argument} is in progress or was interrupted"
+        return f"a {self.kind} of {self.target.argument} is in progress, paused or interrupted"
 
     @property
     def fix(self) -> Fix:

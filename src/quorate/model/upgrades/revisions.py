@@ -18,7 +18,7 @@ from quorate.kube.pod import is_ready
 from quorate.kube.stateful_sets import REVISIONS, is_on_delete, ordinals, parse_pod_name, partition_of, template_names
 from quorate.kube.times import without_null_times
 from quorate.model.evidence import Evidence
-from quorate.model.upgrades.versions import version_steps
+from quorate.model.upgrades.versions import VersionStep, version_steps
 from quorate.model.workload import Workload
 
 
@@ -62,23 +62,28 @@ def revision_of(pod: Obj) -> str:
     return str(labels_of(pod).get("controller-revision-hash") or "")
 
 
-def unsupported_successor(evidence: Evidence, pod: Obj, *, is_released: bool = False) -> str | None:
-    """Return why the successor of a ready pod could not start on its data; None if nothing is known against that.
+def successor_steps(evidence: Evidence, pod: Obj, *, is_released: bool = False) -> list[VersionStep]:
+    """Return how the versions of a ready pod change if it is deleted.
 
     OnDelete or a partition may hold back a version that was applied. `is_released`: the partition is lowered for this pod.
     """
     owner = controller_of(pod) or {}
     if owner.get("kind") != "StatefulSet" or not is_ready(pod):
-        return None
+        return []
     obj = evidence.get("statefulsets.apps", namespace_of(pod), owner["name"])
     if obj is None or not status_of(obj).get("updateRevision"):
-        return None
+        return []
     revisions = Revisions.of(obj, evidence.owned("pods", obj), evidence.owned(REVISIONS, obj))
     old = revisions.of_pod(pod)
     new = revisions.newest if is_released else revisions.after_deletion(parse_pod_name(name_of(pod))[1])
     if old == new:
-        return None
-    for step in version_steps(Workload(with_spec(obj, template=old)), Workload(with_spec(obj, template=new))):
+        return []
+    return list(version_steps(Workload(with_spec(obj, template=old)), Workload(with_spec(obj, template=new))))
+
+
+def unsupported_successor(evidence: Evidence, pod: Obj, *, is_released: bool = False) -> str | None:
+    """Return why the successor of a ready pod could not start on its data; None if nothing is known against that."""
+    for step in successor_steps(evidence, pod, is_released=is_released):
         if step.verdict == "unsupported":
             return f"{name_of(pod)} would come back with {step.new}. {step.reason}"
     return None

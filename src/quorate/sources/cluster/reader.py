@@ -27,7 +27,7 @@ from quorate.model.logs.lines import parse_lines
 from quorate.model.measurements import stats_of_summary
 from quorate.model.redaction import SecretValues
 from quorate.sources.cluster.client import LOG_BYTES, ClusterClient
-from quorate.sources.cluster.connection import NOT_IN_DUMP, ClusterError, RequestError
+from quorate.sources.cluster.connection import ClusterError, RequestError
 
 Request = ListRequest | LogKey
 Map = Callable[[Callable[[Any], Any], Iterable[Any]], Iterable[Any]]
@@ -39,11 +39,9 @@ class UnreadError(ClusterError):
 
     def __init__(self, source: str, unread: UnreadResource) -> None:
         resource, namespace = unread.resource, unread.namespace
-        where, check = (
-            f" in namespace {namespace}" if namespace else "",
-            kubectl("auth", "can-i", "list", resource, n=namespace),
-        )
-        hint = "" if unread.message == NOT_IN_DUMP else f" ({check})"
+        where = f" in namespace {namespace}" if namespace else ""
+        check = kubectl("auth", "can-i", "list", resource, n=namespace)
+        hint = f" ({check})" if unread.message == FORBIDDEN else ""
         super().__init__(f"{source}: cannot list {resource}{where}: {unread.message}{hint}")
 
 
