@@ -33,6 +33,8 @@ def test_a_ready_replica_without_a_link(cluster, tmp_path, capsys):
         redis.wait(problems=lambda found: replica in found.get("replication-stopped", ()))
 
         def saved():
+            for earlier in tmp_path.glob("*.json"):
+                earlier.unlink()
             code, found = diagnose("--save", tmp_path)
             return (code, found) if found["members"] == ALL else None  # on a busy machine a query can be late
 

@@ -123,7 +123,7 @@ def _playbooks_and_causes(typed: Typed) -> Iterable[str]:
     prometheus_option("for its alerts and metrics"),
     flag("--exec/--no-exec", "ask", default=True, help="Query the members through pods/exec and port-forwards."),
     flag("--read-secrets", help="Also check the addresses in Secrets. No value is shown or saved."),
-    option("--save", type=PATH, metavar="DIR", help="Save what was read, with secrets masked, for --dump."),
+    option("--save", type=PATH, metavar="DIR", help="Save what was read in a new folder, secrets masked, for --dump."),
     option(
         "--requests",
         type=click.IntRange(min=20),

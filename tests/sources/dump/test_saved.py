@@ -92,6 +92,15 @@ def test_a_folder_with_other_files_is_refused(cluster, tmp_path, capsys):
     assert [file.name for file in tmp_path.iterdir()] == ["notes.txt"]
 
 
+def test_saved_evidence_is_never_overwritten(cluster, tmp_path, capsys):
+    words = ("diagnose", "--no-exec", "--save", tmp_path, "--kubeconfig", cluster.kubeconfig)
+    run(capsys, *words)
+    before = (tmp_path / SAVED_FILE).read_bytes()
+    code, output = run(capsys, *words, "statefulset/missing")  # It is refused before the cluster is read.
+    assert code == 2 and "saved earlier" in output.err
+    assert (tmp_path / SAVED_FILE).read_bytes() == before
+
+
 def changed(saved, tmp_path, change):
     file = shutil.copytree(saved, tmp_path / "dump") / SAVED_FILE
     file.write_text(change(file.read_text()))

@@ -70,9 +70,12 @@ class Saved(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
 
 def check_folder(folder: Path) -> None:
-    """Raise DumpError unless the folder is new, empty or an earlier dump: other files in it would be read as evidence."""
+    """Raise DumpError unless the folder is new or empty: an earlier dump would be lost, and other files read as evidence."""
     try:
-        if folder.exists() and {file.name for file in folder.iterdir()} - {OBJECTS_FILE, SAVED_FILE}:
+        names = {file.name for file in folder.iterdir()} if folder.exists() else set()
+        if names & {OBJECTS_FILE, SAVED_FILE}:
+            raise DumpError(f"cannot save in {folder}: it has evidence that was saved earlier; name a new folder")
+        if names:
             raise DumpError(f"cannot save in {folder}: it has other files; name a new folder")
     except OSError as error:
         raise DumpError(f"cannot save in {folder}: {error.strerror or error}") from None
