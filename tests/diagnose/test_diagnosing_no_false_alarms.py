@@ -103,4 +103,4 @@ def test_a_known_complaint_is_an_error_without_the_word(tmp_path: Path, line: st
     cluster.first(tmp_path, "sts/db")
     evidence = Dump([tmp_path]).evidence()
     found = crash_application.detect(Case(evidence, evidence.list("statefulsets.apps")[0]))
-    assert found is not None and ("names no error" not in found.sentence) == is_error
+    assert found is not None and ("does not say why" not in found.sentence) == is_error

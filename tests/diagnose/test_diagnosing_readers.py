@@ -113,7 +113,7 @@ def test_a_world_reads_its_own_logs_as_a_live_diagnosis_does() -> None:
     cluster.logs.clear()
     expected = diagnose_world(cluster.world, request)
     assert summary_of(diagnose_live(cluster, request, own_logs=True)) == summary_of(expected)
-    assert "FATAL cannot go on" in str(expected.diagnoses[0].findings[0])
+    assert "does not say why: FATAL cannot go on" in str(expected.diagnoses[0].findings[0])
 
 
 def test_a_live_diagnosis_reads_what_shows_why_connections_fail() -> None:

@@ -41,7 +41,7 @@ def diagnose_input(
     """Diagnose the input, by default as `request_of` asks. Raises QuorateError.
 
     now           the time of a dump
-    save_in       a folder in which the evidence of a live cluster is saved as a dump
+    save_in       a new or empty folder in which the evidence of a live cluster is saved as a dump
     check_fixes   whether fixes are tried by a dry run and in a simulated copy: too much for a diagnosis that is repeated
     """
     if save_in is not None:
@@ -62,6 +62,10 @@ def diagnose_input(
         result = diagnose_evidence(given.snapshot, request, on_progress=on_progress)
     if check_fixes:
         result = with_checked_fixes(result, given.cluster if given.is_live else None)
+    if given.is_live and any(diagnosis.findings for diagnosis in result.diagnoses):
+        from quorate.diagnose.fixing.offer import with_checked_offers  # it loads the engine
+
+        result = with_checked_offers(result)
     view = View(
         one=any(target.kind != "Namespace" for target, _ in request.targets),
         verbose=verbose,

@@ -1,10 +1,15 @@
 """What the members of a diagnosed workload have said about themselves."""
 
+from collections.abc import Iterable
+
 from quorate.diagnose.case import Case, per_case
 from quorate.diagnose.logs.problems import LoggedProblem, logged_problems
 from quorate.diagnose.logs.trouble import lasting_errors, slowdown_of
 from quorate.kube import Obj
 from quorate.kube.budgets import is_healthy
+from quorate.kube.indexer import key_of
+from quorate.model.gate import LATE
+from quorate.model.pod_state import PodState
 from quorate.model.status.calls import status_section
 from quorate.model.status.fallbacks import SOURCES
 from quorate.model.status.group import GroupStatus, Problem
@@ -94,6 +99,29 @@ def members_of(case: Case) -> list[Obj]:
 def roles_of(case: Case) -> dict[str, bool]:
     """Return for each member whose role is known whether it is a primary: by its own answer, or else by its labels."""
     return primaries_among(members_of(case), group_of(case))
+
+
+def leaders_last(case: Case, pods: Iterable[PodState]) -> list[PodState]:
+    """Return the pods in their order, but the known leaders last. A member's own answer overrides labels and locks."""
+    leads = dict.fromkeys(case.application.leaders if case.application else (), True) | roles_of(case)
+    return sorted(pods, key=lambda pod: leads.get(pod.name, False))
+
+
+def replacement_order(case: Case, pods: Iterable[PodState]) -> list[PodState]:
+    """Return the pods that are not ready first, then the others by descending ordinal, and the leaders last."""
+    descending = sorted(pods, key=lambda pod: -pod.ordinal)
+    return sorted(leaders_last(case, descending), key=lambda pod: pod.is_healthy)
+
+
+def cannot_be_asked(case: Case) -> bool:
+    """Whether its members are known to give no answers: their software has no queries, or all queries have failed."""
+    if case.application is None:
+        return False
+    if not status_section(case.application.software).queries:
+        return True
+    answers = (answer for pod in members_of(case) for answer in case.evidence.answers.get(key_of(pod), ()))
+    outcomes = {answer.outcome for answer in answers} - {"not-asked", "not-running"}
+    return bool(outcomes) and outcomes.isdisjoint(("answered", *LATE))
 
 
 def is_refuted(problem: LoggedProblem) -> bool:

@@ -86,6 +86,11 @@ def test_a_healthy_group_is_updated_with_a_switchover() -> None:
     assert "quorate-change-db" not in identities(group.world, "configmaps")
 
 
+def test_the_plan_shows_the_switchover_of_a_later_step() -> None:
+    steps = [result.step for result in repair(updated(ON_DELETE), "delete-pod", pod="db-2").steps]
+    assert [step.action.ref.name for step in steps if "after a switchover" in step.summary] == ["db-1"]
+
+
 def test_a_hung_replica_may_be_restarted() -> None:
     group = Group(false={"db-0": fails("timeout")})
     assert repair(group, "delete-pod", pod="db-0").state == "fixed"

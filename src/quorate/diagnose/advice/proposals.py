@@ -6,6 +6,7 @@ from typing import assert_never
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.members import leaders_last
 from quorate.kube.budgets import is_healthy
 from quorate.kube.objects import controller_of
 from quorate.model.application import Decision
@@ -112,7 +113,7 @@ def _pods(case: Case, finding: Hypothesis, proposal: ProposedStep) -> Sequence[P
 def _actions(case: Case, pods: Sequence[PodState], proposal: ProposedStep) -> list[Manual]:
     """Return the actions of a proposal. They are manual, since each follows a check or a repair by a person."""
     # Of pods that serve, only one goes at a time.
-    going = [pod for pod in pods if not is_healthy(pod.pod)] or pods[:1]
+    going = [pod for pod in pods if not is_healthy(pod.pod)] or leaders_last(case, pods)[:1]
     has_command = proposal.has_command and not case.evidence.text
     match proposal.operation:
         case "restart-pod":
@@ -122,7 +123,7 @@ def _actions(case: Case, pods: Sequence[PodState], proposal: ProposedStep) -> li
             ]
         case "restart" | "restart-server" if case.kind in ROLLED_OUT:
             # A crashing container restarts anyway, and a StatefulSet's update would wait for it.
-            action = replace(restart(case.ref), guarded=_can_guard(case.evidence, case.ref))
+            action = replace(restart(case.ref), guarded=can_guard(case.evidence, case.ref))
             return [_by_hand(action, has_command=has_command and not case.unhealthy_pods)]
         case "restart" | "restart-server":
             return [_by_hand(case.delete_pod(pod.name)) for pod in going]
@@ -170,12 +171,12 @@ def _prohibition(case: Case, pods: Sequence[str], proposal: ProposedStep) -> str
 
 def _guarded(evidence: Evidence, step: Step) -> Step:
     if isinstance(step, Patch) and is_restart(step):
-        return replace(step, guarded=_can_guard(evidence, step.ref))
+        return replace(step, guarded=can_guard(evidence, step.ref))
     return step
 
 
-def _can_guard(evidence: Evidence, ref: ObjectRef) -> bool:
-    """Whether this is a replicated StatefulSet that `quorate rollout restart` takes: it leaves those of operators alone."""
+def can_guard(evidence: Evidence, ref: ObjectRef) -> bool:
+    """Whether this is a replicated StatefulSet that `quorate rollout` takes: it leaves those of operators alone."""
     obj = evidence.get(ref.resource, ref.namespace, ref.name)
     if obj is None or ref.kind != "StatefulSet":
         return False

@@ -15,7 +15,7 @@ from quorate.kube.api_resources import by_resource
 from quorate.kube.objects import controller_of, label_of, name_of, non_null
 from quorate.kube.pod import node_of
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import VALUE, command, get
+from quorate.model.command import VALUE, Command, command, get
 from quorate.model.evidence import Evidence
 from quorate.model.external_owners import helm_release, owner_of_object
 from quorate.model.fix import (
@@ -24,6 +24,7 @@ from quorate.model.fix import (
     ObjectRef,
     Patch,
     Step,
+    Wait,
     changes_template,
     is_restart,
     replace_field,
@@ -222,6 +223,8 @@ def _source(case: Case, obj: Obj, cause: str, step: Step | None = None) -> Sourc
 
 
 def _advised(finding: Hypothesis, sources: list[Source], commands: list[Step]) -> Hypothesis:
+    if all(isinstance(step, Command | Wait) for step in commands):  # No change is left to wait for.
+        commands = [step for step in commands if isinstance(step, Command)]
     sentences = [finding.advice.title.rstrip("."), *(s.sentence for s in sources)]
     advice = replace(
         finding.advice, title=readable(". ".join(filter(None, sentences))), steps=tuple(dict.fromkeys(commands))

@@ -14,7 +14,7 @@ from quorate.diagnose.detection import MALFORMED, findings_of
 from quorate.diagnose.hypothesis import FixCheck, Hypothesis
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_resource, resource_of
-from quorate.kube.claims import volume_name, with_annotations
+from quorate.kube.claims import STORAGE_CLASSES, VOLUMES, volume_name, with_annotations
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.errors import StatusError
 from quorate.kube.names import SLICES
@@ -22,7 +22,7 @@ from quorate.kube.objects import name_of, namespace_of, owners_of, spec_of, uid_
 from quorate.kube.patch.json_patch import PatchError
 from quorate.kube.pod import is_active, is_ready, is_terminating, node_of
 from quorate.kube.times import time_text
-from quorate.model.evidence import Evidence
+from quorate.model.evidence import FORBIDDEN, Evidence, UnreadResource
 from quorate.model.fix import Action, Create, Delete, Evict, ObjectRef, Patch, Wait, patched
 from quorate.model.pod_state import PodState
 from quorate.model.references import referenced_objects
@@ -100,7 +100,10 @@ def _simulate(case: Case, finding: Hypothesis, actions: Sequence[Action]) -> Fix
     # What a pod does that was kept broken says nothing about a cause within it.
     is_reproduced = same is not None and not (broken and finding.phase in ("start", "run"))
     if after is not None and same is not None and is_reproduced:
-        return _effect(after, same, symptom)
+        effect = _effect(after, same, symptom)
+        if case.claims and not case.was_read(VOLUMES):
+            return replace(effect, skipped="its volumes were not read, and are assumed to work on any node")
+        return effect
     return _replacement(world, case, must_go)
 
 
@@ -236,7 +239,12 @@ def _copy(case: Case, objects: Sequence[Obj | None], broken: Sequence[PodState])
     lists = {resource: [] for resource in referred if case.was_read(resource)} | lists
     part = Evidence.of_lists(lists, case.now, version=str(case.evidence.kubernetes).partition(" ")[0])
     part = replace(part, read=frozenset(filter(case.was_read, lists)), namespaces=(case.namespace,))
-    return copy_cluster(part, [case.obj], WorldConfig(heartbeats=False))
+    # A diagnosis skips the storage if it has no reason to read it. That needs the same stand-ins as a forbidden list.
+    unread = (
+        resource for resource in (VOLUMES, STORAGE_CLASSES) if resource not in lists and not case.was_read(resource)
+    )
+    part = replace(part, unread=tuple(UnreadResource(resource, "", FORBIDDEN) for resource in unread))
+    return copy_cluster(part, [case.obj], WorldConfig(heartbeats=False), infers=True)
 
 
 def _named(case: Case, actions: Sequence[Action]) -> Iterator[Obj | None]:

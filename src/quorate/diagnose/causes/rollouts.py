@@ -3,24 +3,26 @@
 from dataclasses import replace
 
 from quorate.checks import misconfigurations
+from quorate.diagnose.advice.proposals import can_guard
 from quorate.diagnose.advice.source import field_above
 from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.members import cannot_be_asked, replacement_order
 from quorate.diagnose.pods.crashes import find_churn
 from quorate.diagnose.rollouts import blocking_pods, last_healthy, newest
 from quorate.diagnose.timeline import last_progress, time_per_pod
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.kube.clock import HOUR, MINUTE, SECOND
-from quorate.kube.objects import containers_in, label_of, name_of
+from quorate.kube.objects import containers_in, name_of
 from quorate.kube.pod import condition
 from quorate.kube.stateful_sets import RECORD_LABEL
 from quorate.kube.times import human_duration
-from quorate.model.command import Command, kubectl
+from quorate.model.command import Command, kubectl, placeholder, quorate
 from quorate.model.events import created_at, transition_at
 from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import Fix, Patch, Remedy
+from quorate.model.fix import Fix, Manual, Patch, Remedy
 from quorate.model.pod_state import PodState
 from quorate.model.status.unfinished import has_leftover_partition
 from quorate.model.unknown_fields import is_from_text
@@ -129,10 +131,33 @@ def on_delete_drift(case: Case) -> Hypothesis | None:
         advice = Fix(f"Leave the deletions to {owner.name}. If it does not go on, see its log", (case.show("pods"),))
         is_slow = since is not None and case.now - since >= 2 * HOUR
         return assessment.finding(sentence, advice, severity="problem" if is_slow else "progress")
-    first = misconfigurations.next_to_replace(found[0])
-    remedy = Remedy("delete-pod", label_of(first), (("uid", first["metadata"].get("uid")),))
-    advice = as_advice(found[1], case.show("pods"), also=". Or set the strategy to RollingUpdate", remedies=(remedy,))
-    return assessment.finding(sentence, advice)
+    first = replacement_order(case, pods)[0]
+    remedy = Remedy("delete-pod", first.label, (("uid", first.pod["metadata"].get("uid")),))
+    steps = (case.delete_pod(first.name), case.show("pods"))
+    advice = as_advice(found[1], also=". Or set the strategy to RollingUpdate", steps=steps, remedies=(remedy,))
+    return assessment.finding(sentence, _by_rollout(case, advice, pods))
+
+
+def _by_rollout(case: Case, advice: Fix, pods: list[PodState]) -> Fix:
+    """Replace the kubectl commands that update these pods by `quorate rollout`, for replicated software in a live cluster."""
+    if case.evidence.kind != "cluster" or not can_guard(case.evidence, case.ref):
+        return advice
+    title = "Finish the rollout if the new revision is good; otherwise revert the template first"
+    command = quorate("rollout", case.resource, n=case.namespace)
+    if cannot_be_asked(case):
+        title += (
+            ". The members cannot be queried, so the rollout needs --check-command, with a command that succeeds "
+            "once $POD has caught up, or --no-exec to rely on readiness alone"
+        )
+        command = command.followed_by("--check-command", placeholder("command"))
+    else:
+        title += ". The command waits until the members are in sync before each restart, and takes a leader last"
+    risk = f"this restarts {names(pods)}"
+    if case.application and case.application.restart_is_manual:
+        risk += f"; after each restart, {case.application.manual_step('restart')}"
+    if case.strategy != "OnDelete":
+        risk += ". The partition stays, and holds the next update back too"
+    return replace(advice, title=title, steps=(Manual(command, effects=advice.actions),), risk=risk)
 
 
 @cause("A partition holds the update back", "rollout", needs=(*OF_SETS, "configmaps"))
@@ -149,6 +174,7 @@ def partition_forgotten(case: Case) -> Hypothesis | None:
     assessment, since = _held_back(case, pods, f"partition is {case.partition}", "rollingUpdate.partition")
     back = f", or go back to revision {old.number} ({old.name})" if old else ""
     advice = as_advice(found[1], also=back, remedies=(Remedy("partition", case.label, (("to", 0),)),))
+    advice = _by_rollout(case, advice, pods)
     if case.unhealthy_pods:
         assessment.contradicts("not all of its pods are ready: the update may be held back on purpose")
     sentence = f"the partition of {case.partition} keeps {names(pods)} on an older revision{case.lasting(since)}"

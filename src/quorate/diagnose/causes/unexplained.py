@@ -104,7 +104,7 @@ def crash_application(case: Case) -> Hypothesis | None:
     elif reason:
         sentence += f": {reason}{_source_of(case, pod, reason)}"
     else:
-        sentence += f", and the last line of its log names no error: {crash.log_lines[-1]}" if crash.log_lines else ""
+        sentence += f", and the last line of its log does not say why: {crash.log_lines[-1]}" if crash.log_lines else ""
         summary = "Read the log of its last run"
     differences, nodes = _compare_nodes(case, crash.pods, assessment)
     sentence = "; ".join(filter(None, (sentence, *differences, update_that_began_it(case))))

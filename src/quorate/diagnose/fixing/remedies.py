@@ -13,6 +13,7 @@ from quorate.diagnose.case import Case, names
 from quorate.diagnose.cluster.autoscaling import target_of
 from quorate.diagnose.fixing.plan import SERVER_FIELDS, MissingValueError, Plan, PlanStep, RemedyError
 from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.members import replacement_order
 from quorate.diagnose.rollouts import (
     KINDS_WITH_REVISIONS,
     blocking_pods,
@@ -515,8 +516,8 @@ def _delete_pod(case: Case, context: RemedyContext) -> Plan:
 
 
 def _drift(case: Case) -> Plan:
-    """Replace pods that are not ready first, then by descending ordinal, as a rolling update does."""
-    pods = sorted(case.outdated, key=lambda p: (p.is_healthy, -p.ordinal))
+    """Replace the pods of older revisions one at a time."""
+    pods = replacement_order(case, case.outdated)
     steps: list[PlanStep] = []
     for pod in pods:
         ref, older = ObjectRef.of(pod.pod), f"of the older revision {case.hash_of(pod)}"

@@ -27,7 +27,7 @@ from quorate.model.command import command
 from quorate.model.discovery import application_of
 from quorate.model.evidence import Evidence, ListRequest
 from quorate.model.external_owners import Owner, helm_release, owner_of_object
-from quorate.model.fix import Evict, ObjectRef, Wait
+from quorate.model.fix import Evict, Manual, ObjectRef, Wait
 from quorate.model.kubectl import shell_lines
 from quorate.model.target import Target, TargetError
 from quorate.sources.cluster.client import ClusterClient
@@ -53,6 +53,8 @@ def choose(case: Case, finding: Hypothesis, values: Values) -> Plan:
     if missing_value is not None:
         raise missing_value
     if reasons:
+        commands = (step.command for step in finding.advice.steps if isinstance(step, Manual) and step.command)
+        reasons += (f"instead, run: {one}" for one in commands if one.starts_with("quorate", "rollout"))
         raise RemedyError("\n".join(reasons))
     by_hand = f"\nmanual fix: {finding.advice.title}" if finding.advice.title else ""
     by_hand += "".join(f"\n  {line}" for line in shell_lines(finding.advice.steps))

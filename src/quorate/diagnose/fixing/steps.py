@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from quorate.diagnose.fixing.plan import CONDITION_TEXTS, Plan, PlanStep, StepResult, diff, find_drift, is_met
 from quorate.engine.group_view import READ, GroupReader, GroupView
-from quorate.engine.restarts import Restarts
+from quorate.engine.restarts import Restarts, can_switch_over
 from quorate.engine.runner import CONFLICT, TEMPORARY, Event, Show, run_steps
 from quorate.engine.steps import Do, Done, Stop, SwitchOver, Wait
 from quorate.engine.view import SetView
@@ -16,7 +16,7 @@ from quorate.kube.objects import name_of, namespace_of, uid_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.stateful_sets import CLAIMS, PODS
 from quorate.model import fix
-from quorate.model.application import Application
+from quorate.model.application import Application, Decision
 from quorate.model.command import quorate
 from quorate.model.discovery import application_of
 from quorate.model.disruption import WITH_PODS, Disruption, disruptions_in
@@ -38,11 +38,13 @@ class Clearance:
     blocker   why it must not be done; None if it may
     note      an outage that no order avoids, or what could not be checked
     first     a switchover or a wait that has to precede it
+    switches_over   whether it restarts a leader, which hands over first once nothing blocks that
     """
 
     blocker: str | None = None
     note: str | None = None
     first: SwitchOver | Wait | Stop | None = None
+    switches_over: bool = False
 
 
 class FixSteps:
@@ -117,15 +119,16 @@ class FixSteps:
         if reason := _why_obsolete(step, old):
             return StepResult(step, "failed", message=reason)
         assert old is not None
+        clearance = self._ask_gate(action)
+        if clearance.switches_over:
+            step = replace(step, summary=f"{step.summary}, after a switchover to a replica")
+            self.notes.append(f"{action.ref.name} leads now. Any pod that leads at its turn first switches over")
         if step.waits_for_gate and earlier:  # The earlier steps may repair what blocks it now.
             return StepResult(step, "would", diff(old, None))
-        clearance = self._ask_gate(action)
         if clearance.blocker:
             return StepResult(step, "failed", message=clearance.blocker)
         if clearance.note:
             self.notes.append(clearance.note)
-        if isinstance(clearance.first, SwitchOver):
-            self.notes.append(f"{clearance.first.leader} leads, and first switches over to a replica")
         new = self._writer.send(action, uid_of(old), "", dry_run=True)
         return StepResult(step, "would", diff(old, new if isinstance(action, Patch) else None))
 
@@ -201,15 +204,16 @@ class FixSteps:
             for member in group.status.members
         }
         evidence = replace(evidence, answers=answers, logs=self._logs)
-        decision = gate(evidence, [action], ignored=(NOT_ASKED,))
+        switches_over = action.ref.kind == "Pod" and any(
+            _hands_over(group, action.ref.name) for group in groups.values()
+        )
+        decision = fix_gate(evidence, action) if self._members else gate(evidence, [action])
         if not decision:
-            return Clearance(blocker=". ".join(filter(None, (decision.reason, decision.remediation))))
-        if self._members and not (strict := gate(evidence, [action], ignored=())):
-            return Clearance(blocker=f"{strict.reason}; {BY_READINESS}")
-        if any(map(needs_answers, groups)) and (reason := _bypasses_gate(disruption)):
-            return Clearance(blocker=reason)
+            blocker = ". ".join(filter(None, (decision.reason, decision.remediation)))
+            return Clearance(blocker=blocker, switches_over=switches_over)
         steps = (self._before_restart(action.ref, application, group) for application, group in groups.items())
-        return Clearance(note=decision.reason or None, first=next((step for step in steps if step), None))
+        first = next((step for step in steps if step), None)
+        return Clearance(note=decision.reason or None, first=first, switches_over=switches_over)
 
     def _before_restart(
         self, ref: ObjectRef, application: Application, group: GroupView
@@ -248,6 +252,24 @@ class FixSteps:
         return Evidence(collect(objects), writer.server_time)
 
 
+def fix_gate(evidence: Evidence, action: fix.Action, *, has_asked: bool = True) -> Decision:
+    """Decide whether --fix may do this without --no-exec. Unless `has_asked`, it is no blocker that answers are missing."""
+    decision = gate(evidence, [action], ignored=(NOT_ASKED,))
+    if not decision:
+        return decision
+    if has_asked and not (strict := gate(evidence, [action], ignored=())):
+        return Decision(False, f"{strict.reason}; {BY_READINESS}")
+    for disruption in disruptions_in(evidence, [action]):
+        if reason := bypasses_gate(evidence, disruption):
+            return Decision(False, f"{reason}; {BY_READINESS}")
+    return decision
+
+
+def _hands_over(group: GroupView, pod: str) -> bool:
+    leaders = group.status.leaders if group.status else ()
+    return any(leader.name == pod and can_switch_over(leader) for leader in leaders)
+
+
 def _why_obsolete(step: PlanStep, obj: Obj | None) -> str | None:
     """Return why a step no longer applies to its object as it is now."""
     if step.expected is not None and (drift := find_drift(step.expected, obj)):
@@ -268,18 +290,21 @@ def _has_taken_effect(step: PlanStep, obj: Obj | None) -> bool:
     return obj is None or is_terminating(obj) or uid_of(obj) != uid_of(step.expected)
 
 
-def _bypasses_gate(disruption: Disruption) -> str | None:
+def bypasses_gate(evidence: Evidence, disruption: Disruption) -> str | None:
     """Return what to use instead, if a controller would take working members down without asking the others."""
     ref = ObjectRef.of(disruption.obj)
     serving = [name_of(pod) for pod in disruption.pods if is_healthy(pod)]
     if ref.kind != "StatefulSet" or not serving:
         return None
+    application = application_of(evidence, disruption.obj)
+    if application is None or not needs_answers(application):
+        return None
     if not disruption.is_rolling:
         resize = quorate("resize", ref.argument, n=ref.namespace, replicas="N")
-        return f"the group would still count {join_words(serving)}: remove members with {resize}, or add --no-exec"
+        return f"the group would still count {join_words(serving)}: remove members with {resize}"
     rollout = quorate("rollout", ref.argument, n=ref.namespace)
     how = f"{rollout} --template FILE" if fix.changes_template(disruption.action) else rollout
     return (
         f"Kubernetes would restart {join_words(serving)} without a switchover, and without waiting until the others "
-        f"are in sync: use {how}; {BY_READINESS}"
+        f"are in sync: use {how}"
     )
