@@ -12,6 +12,7 @@ import pytest
 import yaml
 from tests.cluster.cluster import WORKLOADS, Cluster, eventually
 
+from quorate.change import copy_jobs
 from quorate.kube.clock import SECOND
 from quorate.model.upgrades.renames import TOGETHER
 
@@ -172,6 +173,7 @@ def test_an_adoption_that_is_killed_is_aborted(release: Release) -> None:
 @pytest.mark.lab
 def test_after_a_move(release: Release) -> None:
     install(release)
+    release.cluster.need_images(json.dumps({"containers": [{"image": copy_jobs.IMAGE}]}))
     release.quorate("resize", "sts/store", "--storage-class", "local", "--yes")
     release.check_upgrades(storageClass="local")
     delete_kept_volumes(release)
