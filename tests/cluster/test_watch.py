@@ -138,10 +138,10 @@ def redis(cluster: Cluster) -> Iterator[System]:
         yield system
 
 
-def test_without_the_right_to_exec_the_status_is_unknown(redis: System, tmp_path: Path) -> None:
+def test_without_the_right_to_exec_the_members_are_not_asked(redis: System, tmp_path: Path) -> None:
     with watching([*install(redis.cluster, redis.namespace, tmp_path, with_exec=False), "--exec"], tmp_path) as watch:
         eventually(lambda: watch.values("member_query_outcome", 'outcome="forbidden"') == [1, 1, 1])
-        assert "pods/exec" in watch.until("unknown")["replication"]["unknowns"][0]
+        assert "pods/exec" in watch.until("ready, members not asked")["replication"]["unknowns"][0]
         assert watch.values("group_writable") == watch.values("group_problem") == watch.values("member_leader") == []
 
 
@@ -156,7 +156,7 @@ def test_a_stopped_replica_is_a_ticket_and_a_split_brain_one_page(redis: System,
 
         cli(replica, "config", "set", "masterauth", "wrong")
         cli(replica, "client", "kill", "type", "master")
-        watch.until("degraded")
+        eventually(lambda: watch.values("workload_health", 'verdict="degraded"') == [1])
         before = watch.usage()
         watch.until("problem", "QuorateReplicationStopped", 600)
         (ticket,) = eventually(lambda: watch.sent)
