@@ -113,7 +113,7 @@ def claims_of(seen: Evidence, only: str | None = None) -> list[Claim]:
         if e.get("reason") == "Killing"
     )
     stops = {(namespace, name): instant(at) for at, namespace, name in killings}
-    volumes, backups = {name_of(v): v for v in seen.list(VOLUMES)}, _backups(seen)
+    backups = _backups(seen)
 
     def claim(obj: Obj) -> Claim:
         (namespace, name), created = key_of(obj), created_at(obj) or 0
@@ -147,7 +147,7 @@ def claims_of(seen: Evidence, only: str | None = None) -> list[Claim]:
             idle,
             None if users or since is None else max(since, created),
             exact,
-            volumes.get(obj["spec"].get("volumeName") or ""),
+            seen.get(VOLUMES, "", obj["spec"].get("volumeName") or ""),
             backup if backup >= created else None,
         )
 
