@@ -101,11 +101,15 @@ def test_a_partition_in_a_manifest_is_played(partition: int) -> None:
 
 
 def test_a_broken_pod_is_deleted_first_and_the_leader_last() -> None:
+    def advice(kind: str) -> tuple[str, ...]:
+        return commands(detected(ON_DELETE, replace(cluster(objects, LATER), kind=kind))[0])
+
     objects = dumped(ON_DELETE)
     objects[2]["metadata"]["labels"]["role"] = "leader"
-    assert commands(detected(ON_DELETE, cluster(objects, LATER))[0]) == ("kubectl delete pod etcd-0 -n prod",)
+    assert advice("cluster") == ("quorate rollout statefulset/etcd -n prod",)
+    assert advice("dump") == ("kubectl delete pod etcd-0 -n prod",)
     make_unready(objects[2])
-    assert commands(detected(ON_DELETE, cluster(objects, LATER))[0]) == ("kubectl delete pod etcd-1 -n prod",)
+    assert advice("dump") == ("kubectl delete pod etcd-1 -n prod",)
 
 
 @pytest.mark.parametrize(

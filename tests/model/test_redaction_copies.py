@@ -63,7 +63,7 @@ def outputs(obj: Obj, folder: Path) -> str:
 def test_a_copy_in_an_annotation_or_a_record(original: Obj, encode: Callable[[Obj], str], tmp_path: Path) -> None:
     holder = annotated(encode(original))
     assert PASSWORD not in outputs(holder, tmp_path)
-    assert PASSWORD not in outputs(config_map(data={"change.json": go_json({"before": holder})}), tmp_path)
+    assert PASSWORD not in outputs(config_map(data={"change.json": go_json({"before": holder})}), tmp_path / "record")
 
 
 @pytest.mark.parametrize("pack", [bytes, gzip.compress, zipped])

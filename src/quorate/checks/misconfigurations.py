@@ -34,10 +34,26 @@ from quorate.kube.selectors import matches, selector
 from quorate.kube.stateful_sets import is_on_delete, ordinals, partition_of
 from quorate.kube.suggestions import nearest
 from quorate.model.application import Application
-from quorate.model.command import get, quorate
+from quorate.model.command import get, placeholder, quorate
+from quorate.model.discovery import application_of
 from quorate.model.evidence import Evidence
-from quorate.model.fix import Create, Delete, Edit, Fix, ObjectRef, Patch, Wait, create_service, edit, set_annotations
+from quorate.model.external_owners import owner_of_object
+from quorate.model.fix import (
+    Create,
+    Delete,
+    Edit,
+    Fix,
+    Manual,
+    ObjectRef,
+    Patch,
+    Wait,
+    create_service,
+    edit,
+    set_annotations,
+)
+from quorate.model.gate import needs_answers
 from quorate.model.leaders import has_leading_label
+from quorate.model.status.calls import status_section
 from quorate.model.wording import join_words
 from quorate.model.workload import pod_labels
 
@@ -300,6 +316,45 @@ def on_delete_drift(
         risk += f". This checks that, and replaces all of them: {quorate('rollout', ref.argument, n=ref.namespace)}"
     title = "delete the old pods one at a time, leader last, and wait until all are ready after each"
     return old, Fix(title, (Delete(ObjectRef.of(next_to_replace(old))),), risk)
+
+
+def can_guard(evidence: Evidence, ref: ObjectRef) -> bool:
+    """Whether this is a replicated StatefulSet that `quorate rollout` takes: it leaves those of operators alone."""
+    obj = evidence.get(ref.resource, ref.namespace, ref.name)
+    if obj is None or ref.kind != "StatefulSet":
+        return False
+    application = application_of(evidence, obj)
+    owner = owner_of_object(obj, evidence)
+    return application is not None and needs_answers(application) and (owner is None or bool(owner.gitops))
+
+
+def by_rollout(
+    evidence: Evidence, workload: Obj, pods: Sequence[Obj], fix: Fix, *, queries_fail: bool = False
+) -> Fix | None:
+    """Return a fix that updates these pods with `quorate rollout`, in place of the kubectl commands of `fix`.
+
+    None unless it is replicated software in a live cluster. `queries_fail`: the members were asked in vain.
+    """
+    ref = ObjectRef.of(workload)
+    application = application_of(evidence, workload)
+    if evidence.kind != "cluster" or application is None or not can_guard(evidence, ref):
+        return None
+    title = "finish the rollout if the new revision is good; otherwise revert the template first"
+    command = quorate("rollout", ref.argument, n=ref.namespace)
+    if queries_fail or not status_section(application.software).queries:
+        title += (
+            ". The members cannot be queried, so the rollout needs --check-command, with a command that succeeds "
+            "once $POD has caught up, or --no-exec to rely on readiness alone"
+        )
+        command = command.followed_by("--check-command", placeholder("command"))
+    else:
+        title += ". The command waits until the members are in sync before each restart, and takes a leader last"
+    risk = f"this restarts {pod_names(pods)}"
+    if application.restart_is_manual:
+        risk += f"; after each restart, {application.manual_step('restart')}"
+    if not is_on_delete(workload):
+        risk += ". The partition stays, and holds the next update back too"
+    return replace(fix, title=title, steps=(Manual(command, effects=fix.actions),), risk=risk)
 
 
 def next_to_replace(outdated: Sequence[Obj]) -> Obj:

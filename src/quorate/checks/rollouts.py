@@ -151,7 +151,8 @@ def _is_young(workload: AuditedWorkload, age: Duration | None) -> bool:
 def _holds_back(workload: AuditedWorkload, held: list[Obj], fix: Fix, age: Duration | None) -> Finding:
     since = "for an unknown time" if age is None else f"for {human_duration(age)} or more"
     if are_all_ready(workload):
-        fix = replace(fix, risk=f"{fix.risk}. {_next_time(workload)}")
+        guarded = misconfigurations.by_rollout(workload.scope.evidence, workload.obj, held, fix)
+        fix = guarded or replace(fix, risk=f"{fix.risk}. {_next_time(workload)}")
     else:
         fix = Fix(
             "keep the partition until all pods are ready: it may protect the others from a bad revision",
@@ -235,14 +236,17 @@ def on_delete_drift(scope: Scope) -> Iterator[Finding]:
                 f"OnDelete leaves {pod_names(old)} at an old revision",
                 revision_evidence(workload, old),
                 proof=Observed(f"{len(old)} of {workload.replicas} pods {verb(old, 'is')} outdated{since}"),
-                fix=_when_others_are_ready(workload, next_to_replace(old), fix),
+                fix=_when_others_are_ready(workload, old, fix),
             )
 
 
-def _when_others_are_ready(workload: AuditedWorkload, pod: Obj, fix: Fix) -> Fix:
+def _when_others_are_ready(workload: AuditedWorkload, old: list[Obj], fix: Fix) -> Fix:
+    pod = next_to_replace(old)
     others_ready = sum(is_ready(p) for peer in workload.peers for p in member_pods(peer.obj, peer.pods) if p is not pod)
     if others_ready < sum(peer.replicas for peer in workload.peers) - 1:
         return Fix("do not delete a pod until the others are ready", (diagnose_command(workload.ref),))
+    if guarded := misconfigurations.by_rollout(workload.scope.evidence, workload.obj, old, fix):
+        return guarded
     return replace(fix, risk=f"{fix.risk}. `{rollout_command(workload, template='FILE')}` does that for later updates")
 
 

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import assert_never
 
+from quorate.checks.misconfigurations import can_guard
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.members import leaders_last
@@ -11,10 +12,8 @@ from quorate.kube.budgets import is_healthy
 from quorate.kube.objects import controller_of
 from quorate.model.application import Decision
 from quorate.model.command import quorate
-from quorate.model.discovery import application_of
 from quorate.model.disruption import ROLLED_OUT
 from quorate.model.evidence import Evidence
-from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import (
     Action,
     Delete,
@@ -29,7 +28,7 @@ from quorate.model.fix import (
     restart,
     scale,
 )
-from quorate.model.gate import gate, needs_answers
+from quorate.model.gate import gate
 from quorate.model.kubectl import command_for
 from quorate.model.pod_state import PodState
 from quorate.model.storage.copies import Copies
@@ -173,13 +172,3 @@ def _guarded(evidence: Evidence, step: Step) -> Step:
     if isinstance(step, Patch) and is_restart(step):
         return replace(step, guarded=can_guard(evidence, step.ref))
     return step
-
-
-def can_guard(evidence: Evidence, ref: ObjectRef) -> bool:
-    """Whether this is a replicated StatefulSet that `quorate rollout` takes: it leaves those of operators alone."""
-    obj = evidence.get(ref.resource, ref.namespace, ref.name)
-    if obj is None or ref.kind != "StatefulSet":
-        return False
-    application = application_of(evidence, obj)
-    owner = owner_of_object(obj, evidence)
-    return application is not None and needs_answers(application) and (owner is None or bool(owner.gitops))

@@ -3,7 +3,6 @@
 from dataclasses import replace
 
 from quorate.checks import misconfigurations
-from quorate.diagnose.advice.proposals import can_guard
 from quorate.diagnose.advice.source import field_above
 from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case, clause, names
@@ -19,10 +18,10 @@ from quorate.kube.objects import containers_in, name_of
 from quorate.kube.pod import condition
 from quorate.kube.stateful_sets import RECORD_LABEL
 from quorate.kube.times import human_duration
-from quorate.model.command import Command, kubectl, placeholder, quorate
+from quorate.model.command import Command, kubectl
 from quorate.model.events import created_at, transition_at
 from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import Fix, Manual, Patch, Remedy
+from quorate.model.fix import Fix, Patch, Remedy
 from quorate.model.pod_state import PodState
 from quorate.model.status.unfinished import has_leftover_partition
 from quorate.model.unknown_fields import is_from_text
@@ -139,25 +138,11 @@ def on_delete_drift(case: Case) -> Hypothesis | None:
 
 
 def _by_rollout(case: Case, advice: Fix, pods: list[PodState]) -> Fix:
-    """Replace the kubectl commands that update these pods by `quorate rollout`, for replicated software in a live cluster."""
-    if case.evidence.kind != "cluster" or not can_guard(case.evidence, case.ref):
-        return advice
-    title = "Finish the rollout if the new revision is good; otherwise revert the template first"
-    command = quorate("rollout", case.resource, n=case.namespace)
-    if cannot_be_asked(case):
-        title += (
-            ". The members cannot be queried, so the rollout needs --check-command, with a command that succeeds "
-            "once $POD has caught up, or --no-exec to rely on readiness alone"
-        )
-        command = command.followed_by("--check-command", placeholder("command"))
-    else:
-        title += ". The command waits until the members are in sync before each restart, and takes a leader last"
-    risk = f"this restarts {names(pods)}"
-    if case.application and case.application.restart_is_manual:
-        risk += f"; after each restart, {case.application.manual_step('restart')}"
-    if case.strategy != "OnDelete":
-        risk += ". The partition stays, and holds the next update back too"
-    return replace(advice, title=title, steps=(Manual(command, effects=advice.actions),), risk=risk)
+    outdated = [pod.pod for pod in pods]
+    guarded = misconfigurations.by_rollout(
+        case.evidence, case.obj, outdated, advice, queries_fail=cannot_be_asked(case)
+    )
+    return as_advice(guarded) if guarded else advice
 
 
 @cause("A partition holds the update back", "rollout", needs=(*OF_SETS, "configmaps"))

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from quorate.diagnose.advice.proposals import can_guard
+from quorate.checks.misconfigurations import can_guard
 from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.fixing.plan import RemedyError
