@@ -49,6 +49,7 @@ class Chart:
     size_key: str
     tag_key: str = "image.tag"
     secret: str | None = None
+    password_key: str = "password"
     on_delete: bool = False
     """Whether its strategy is patched to OnDelete after the installation, and `quorate rollout` follows each upgrade."""
     known_loss: str | None = None
@@ -59,6 +60,17 @@ VALKEY = Chart("valkey", "db-valkey", "redis", "db-valkey-sentinel", "persistenc
 CHARTS = {
     "redis-ha": Chart("redis-ha", "db-redis-ha-server", "redis", "db-redis-ha", "persistentVolume.size"),
     "on-delete": replace(VALKEY, on_delete=True),
+    "groundhog2k-redis": Chart("groundhog2k-redis", "db-redis", "redis", "db-redis", "storage.requestedSize"),
+    "galera": Chart(
+        "mariadb",
+        "db-mariadb",
+        "mariadb",
+        "db-mariadb",
+        "persistence.size",
+        secret="db-mariadb",
+        password_key="mariadb-root-password",
+        on_delete=True,  # It has no readiness probe, so a rolling update stops all members within seconds.
+    ),
     "nats": Chart(
         "nats", "db-nats", "nats", "db-nats", "config.jetstream.fileStore.pvc.size", tag_key="container.image.tag"
     ),
@@ -130,7 +142,8 @@ def writer_manifest(chart: Chart) -> str:
     spec["nodeSelector"] = {"kubernetes.io/hostname": "node4"}
     env = spec["containers"][0]["env"] = [{"name": "SERVICE", "value": chart.service}]
     if chart.secret:
-        env.append({"name": "PASSWORD", "valueFrom": {"secretKeyRef": {"name": chart.secret, "key": "password"}}})
+        key = {"name": chart.secret, "key": chart.password_key}
+        env.append({"name": "PASSWORD", "valueFrom": {"secretKeyRef": key}})
     labels = {"app": "writer"}
     daemonset = {"selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}, "spec": spec}}
     return json.dumps({"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": "writer"}, "spec": daemonset})
@@ -158,7 +171,10 @@ class Release:
         return run(self.name, *QUORATE, *words, f"sts/{self.chart.statefulset}", "-n", self.namespace)
 
     def leader_nodes(self) -> list[str]:
-        return [member.pod["spec"]["nodeName"] for member in self.system.status().leaders]
+        """Where all members are equal, the first one stands for the leader."""
+        status = self.system.status()
+        leaders = status.leaders if status.application.rules.has_leader else status.members[:1]
+        return [member.pod["spec"]["nodeName"] for member in leaders]
 
     def record(self, title: str, *exits: Exit) -> None:
         # A primary that is about to be demoted still has the writes that it will lose.
@@ -184,6 +200,8 @@ class Release:
         installed = self.helm("install")
         if self.chart.on_delete:
             self.system.kubectl("patch", "statefulset", self.chart.statefulset, "-p", ON_DELETE)
+        # Without a readiness probe, Helm does not wait until the members have joined.
+        eventually(lambda: all(member.in_sync for member in self.system.status().members), 600)
         self.cluster.apply(self.namespace, writer_manifest(self.chart))
         self.cluster.wait_for_rollout(self.namespace, "ds/writer")
         self.writer = self.stack.enter_context(client(self.cluster, self.namespace, "ds/writer", self.chart.client))

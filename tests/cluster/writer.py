@@ -8,6 +8,7 @@ It uses only the standard library, so that Python's public image can run it.
 """
 
 import base64
+import hashlib
 import http.client
 import json
 import os
@@ -128,6 +129,55 @@ class Postgres(Connection):
         return self.execute(f"select number from writes where run = '{run}'")
 
 
+class MariaDB(Connection):
+    """The text protocol, as root with mysql_native_password."""
+
+    PROTOCOL_41, SECURE_CONNECTION = 0x200, 0x8000
+    has_table = False
+
+    def __init__(self, timeout: float) -> None:
+        super().__init__(SERVICE or "mariadb", 3306, timeout)
+        after_version = self.packet().partition(b"\0")[2]
+        salt = after_version[4:12] + after_version[31:43]
+        digest = hashlib.sha1((PASSWORD or "").encode()).digest()
+        mask = hashlib.sha1(salt + hashlib.sha1(digest).digest()).digest()
+        proof = bytes(a ^ b for a, b in zip(digest, mask, strict=True))
+        header = struct.pack("<IIB23x", self.PROTOCOL_41 | self.SECURE_CONNECTION, 1 << 24, 8)
+        self.call(header + b"root\0" + bytes([len(proof)]) + proof, sequence=1)
+
+    def packet(self) -> bytes:
+        body = self.take(int.from_bytes(self.take(4)[:3], "little"))
+        if body.startswith(b"\xff"):
+            raise OSError(body[3:].decode())
+        return body
+
+    def call(self, body: bytes, sequence: int = 0) -> bytes:
+        self.socket.sendall(len(body).to_bytes(3, "little") + bytes([sequence]) + body)
+        return self.packet()
+
+    def execute(self, statement: str) -> None:
+        self.call(b"\3" + statement.encode())
+
+    def write(self, run: str, number: int) -> None:
+        if not MariaDB.has_table:
+            self.execute(f"create database if not exists {run}")
+            self.execute(f"create table if not exists {run}.writes (number int primary key)")
+            MariaDB.has_table = True
+        self.execute(f"insert into {run}.writes values ({number})")
+
+    def read(self, run: str) -> list[bytes]:
+        self.execute("set wsrep_sync_wait = 1")
+        self.execute(f"select number from {run}.writes")
+        self.until_eof()  # the columns
+        return [row[1:] for row in self.until_eof()]
+
+    def until_eof(self) -> list[bytes]:
+        packets = []
+        while not (packet := self.packet()).startswith(b"\xfe"):
+            packets.append(packet)
+        return packets
+
+
 class Nats(Connection):
     """Publishes to a JetStream stream with three replicas on disk."""
 
@@ -170,7 +220,7 @@ class Nats(Connection):
         return [self.message() for _ in range(count)]
 
 
-CLIENTS = {"etcd": Etcd, "redis": Redis, "patroni": Postgres, "nats": Nats}
+CLIENTS = {"etcd": Etcd, "redis": Redis, "patroni": Postgres, "mariadb": MariaDB, "nats": Nats}
 
 
 def keep_writing(connect: type, run: str, stop: threading.Event, attempts: list[tuple[float, str]]) -> None:

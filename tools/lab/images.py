@@ -89,6 +89,7 @@ def full_reference(reference: str) -> str:
     """Return the reference as containerd stores it: redis:7 is docker.io/library/redis:7."""
     if ":" not in reference.rpartition("/")[2]:
         reference += ":latest"
+    reference = reference.removeprefix("docker.io/")
     if "/" not in reference:
         reference = f"library/{reference}"
     return reference if set(reference.partition("/")[0]) & set(".:") else f"docker.io/{reference}"
