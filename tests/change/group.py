@@ -19,6 +19,7 @@ from quorate.simulator.world import world_from_bytes
 from quorate.sources.members import Members
 
 OLD, NEW = "etcd:v3.6.5", "etcd:v3.6.6"
+SENTINEL = {"image": "redis:8.8.0", "command": ("redis-server", "--sentinel")}
 Falsify = Callable[[Answer], Answer]
 
 
@@ -113,3 +114,14 @@ class Group:
 
     def time_of(self, text: str) -> int:
         return next(event.at for event in self.events if event.state == "done" and event.text.startswith(text))
+
+
+def count_stale_voters(group: Group, *pods: str) -> None:
+    """Let these pods count a fourth voter, until as many have been told to forget it."""
+
+    def forget(_: Any) -> str:
+        del group.false[min(group.false)]
+        return ""
+
+    group.false.update(dict.fromkeys(pods, reports(known_voters=4, usable_voters=3, can_lose=0)))
+    group.on["forget"] = forget

@@ -15,7 +15,6 @@ from quorate.change.claims import (
     mark,
     read_inventory,
     read_volume,
-    reasons_to_keep,
     snapshot_class,
 )
 from quorate.engine import record
@@ -28,6 +27,7 @@ from quorate.kube.volume_snapshots import CLASSES, CONTENTS, SNAPSHOTS, is_ready
 from quorate.model.command import KubeconfigOptions
 from quorate.model.evidence import Evidence
 from quorate.model.fix import new_object
+from quorate.model.storage.claim_deletion import reasons_to_keep
 from quorate.model.storage.claim_usage import CLAIMS, VOLUMES, Claim, claims_of
 from quorate.simulator.world import World, create_world, world_from_bytes
 from quorate.simulator.world_config import WorldConfig

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 from tests.change.cluster import NAMESPACE, KilledError, MortalWriter, Obj, Writer, statefulset
-from tests.change.group import NEW, OLD, Group, fails, reports
+from tests.change.group import NEW, OLD, SENTINEL, Group, count_stale_voters, fails, reports
 
 from quorate.change import drain
 from quorate.change.drain import Drain, DrainOptions, Record
@@ -60,13 +60,15 @@ def budget(app: str, **spec: Any) -> Obj:
 
 
 @cache
-def _settled(is_spread: bool) -> bytes:
+def _settled(is_spread: bool, image: str, command: tuple[str, ...]) -> bytes:
     """Three nodes in one zone, with db-N on node-N. `is_spread`: no node may have two members."""
     world = create_world(1, WorldConfig(zones=1, heartbeats=False))
     client, term = world.client(), {"labelSelector": {"matchLabels": {"app": "db"}}, "topologyKey": HOST}
     client.create("namespaces", {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
     affinity = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term] * is_spread}}
-    client.create("statefulsets.apps", statefulset(template=template("db", OLD, affinity=affinity), replicas=0))
+    pod = template("db", image, affinity=affinity)
+    pod["spec"]["containers"][0]["command"] = [*command]
+    client.create("statefulsets.apps", statefulset(template=pod, replicas=0))
     for number in (0, 1, 2):
         for node in (0, 1, 2):
             client.patch("nodes", "", f"node-{node}", {"spec": {"unschedulable": node != number}})
@@ -85,7 +87,7 @@ class Scene(Group):
     checks: drain.Checks | None = None
 
     def saved_world(self) -> bytes:
-        return _settled(self.is_spread)
+        return _settled(self.is_spread, self.image, self.command)
 
     def add(self, *objects: Obj) -> None:
         """Create objects, with their pods on node-0."""
@@ -716,3 +718,18 @@ def test_the_plan_says_that_a_pod_comes_back_with_another_version() -> None:
         scene.world.run_for(5 * MINUTE)
     scene.prepare(scene.pods["db-0"]["spec"]["nodeName"])
     assert f"db-0 in shop is not only moved: it comes back with {NEW}" in scene.plan.notes
+
+
+def test_a_pod_that_was_not_waited_for_is_named() -> None:
+    scene = Scene(leaders=["db-2"])
+    scene.world.client().patch("pods", NAMESPACE, "db-0", {"metadata": {"finalizers": ["example.com/hold"]}})
+    run = scene.prepare("node-0", skip_wait_for_delete_timeout=5)
+    assert isinstance(run.run(lambda _: None), Done)
+    assert [name_of(pod) for pod in run.skipped] == ["db-0"]
+
+
+def test_the_members_forget_the_voter_that_an_eviction_has_replaced() -> None:
+    scene = Scene(**SENTINEL)
+    scene.after["evict db-0"] = lambda: count_stale_voters(scene, "db-1", "db-2")
+    assert scene.drain("node-0") == {}
+    assert scene.steps == ["forget", "forget"]

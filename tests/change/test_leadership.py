@@ -32,9 +32,11 @@ from quorate.engine.steps import Done, Stop
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.kube.names import LEASES
 from quorate.kube.times import time_text
+from quorate.model.application import Application
 from quorate.model.fix import Delete
 from quorate.model.leaders import Leaders
 from quorate.model.target import Target
+from quorate.model.workload import Workload
 from quorate.simulator.world import World, world_from_bytes
 from quorate.sources.cluster.connection import RequestError
 
@@ -276,7 +278,7 @@ def test_the_plan_says_what_is_known_of_the_leader() -> None:
     pod = {"spec": {"containers": [{"name": "etcd", "image": "etcd:v3.6.5"}]}, "metadata": {"labels": {"app": NAME}}}
     seen = view(world_with_set(template=pod, replicas=2))
     assert "pass --leader POD" in next(notes_on_leader(seen, GroupView(Leaders()), "", range(3)))
-    assert "has two members and loses its quorum" in next(notes_on_restarts(seen, seen.obj or {}))
+    assert "has two members and loses its quorum" in next(notes_on_restarts(seen, Application([Workload(seen.obj)])))
 
 
 def with_budget(world: World, labels: Obj, least: int) -> World:

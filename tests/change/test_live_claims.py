@@ -72,3 +72,14 @@ def test_a_restore_test_verifies_its_isolation_whatever_the_options(claims: Run)
     code, out = claims("restore-test", "sts/db", "--no-network-test", "--dry-run")
     assert code == 0
     assert "create pod/network-test" in out
+
+
+def test_the_source_of_a_clone_that_waits_for_its_pod_is_kept(cluster: Cluster, claims: Run) -> None:
+    source = {"kind": "PersistentVolumeClaim", "name": "data-db-2"}
+    spec = {**statefulset()["spec"]["volumeClaimTemplates"][0]["spec"], "storageClassName": "topology-aware"}
+    cluster.apply(
+        {**new_object("v1", "PersistentVolumeClaim", "copy", NAMESPACE), "spec": {**spec, "dataSource": source}}
+    )
+    code, out = claims("delete", "data-db-2", "--no-backup", "--yes")
+    assert code == 1
+    assert "copy uses PVC data-db-2" in out

@@ -9,7 +9,9 @@ import pytest
 from tests.change.cluster import NAMESPACE, statefulset
 from tests.engine.test_failing_members import AHEAD
 
+from quorate.change import live
 from quorate.cli.main import main
+from quorate.engine.steps import Stop
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.sources.cluster.client import ClusterClient
@@ -302,3 +304,51 @@ def test_a_resume_after_a_checked_canary_says_that_it_has_no_checks(release: Rel
     release.apply("db:1")
     release.rollout("--image=db:2", "--canary", "--check-command=true")
     assert "without the checks" in str(release.rollout("resume", "--dry-run")["notes"])
+
+
+def test_a_resume_takes_the_rollout_from_a_process_that_still_runs_it(
+    release: Release, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def resume_and_die(*_: Any) -> None:
+        with monkeypatch.context() as second:
+            second.setattr(live, "begin_and_run", lambda *_: Stop("killed"))
+            release.capsys.readouterr()
+            release.rollout("resume")
+        monkeypatch.setattr(ClusterTransport, "wait", lambda *_: release.cluster.advance("20s"))
+
+    release.apply("db:1")
+    before = release.uids
+    monkeypatch.setattr(ClusterTransport, "wait", resume_and_die)
+    assert release.rollout("restart")["result"] == "another process has taken over this rollout"
+    assert len(release.uids - before) <= 1
+    assert release.rollout("resume")["state"] == "done"
+    assert not release.uids & before
+
+
+def test_an_abort_that_spares_the_leader_announces_no_switchover(release: Release) -> None:
+    release.apply("etcd:v3.6.5")
+    assert "move-leader" in str(release.rollout("--image=etcd:v3.6.6", "--canary", queries=True))
+    assert "move-leader" not in str(release.rollout("abort", queries=True))
+
+
+def test_an_abort_knows_that_the_new_version_ran_in_a_pod_that_is_gone(release: Release) -> None:
+    release.apply(OLD)
+    words = (f"--image={NEW}", "--ignore-problem=unsupported-version", "--check-command=false", "--timeout=1m")
+    assert release.rollout(*words)["state"] == "stopped"
+    client = release.cluster.world.client()
+    for number in range(3):
+        client.patch("nodes", "", f"node-{number}", {"spec": {"unschedulable": True}})
+    client.delete("pods", NAMESPACE, "db-2")
+    release.cluster.advance("2m")
+    assert release.pods[2]["status"]["phase"] == "Pending"
+    result = release.rollout("abort")
+    assert result["state"] == "refused"
+    assert "3.8.0 to 3.6.0" in result["result"]
+
+
+def test_a_plan_marks_the_restart_that_deletes_data_on_no_volume(release: Release) -> None:
+    obj = statefulset(replicas=1, volumeClaimTemplates=[])
+    obj["spec"]["template"]["spec"]["containers"][0].update(image="mongo:7.0", volumeMounts=[])
+    release.cluster.apply(obj)
+    release.cluster.advance("2m")
+    assert "/data/db is on no volume" in release.rollout("restart", "--dry-run")["plan"]["steps"][0]["irreversible"]

@@ -9,6 +9,7 @@ import pytest
 from tests.change.cluster import NAMESPACE, Writer, statefulset, view, world_with_set
 from tests.stepped import stepped_cluster
 
+from quorate.change.guards import choose_sizes
 from quorate.change.move import Move
 from quorate.change.move_guards import check_move, choose_zones, notes_on_move, read_moved
 from quorate.cli.main import main
@@ -78,6 +79,17 @@ def test_the_plan_says_how_long_a_single_server_is_down(world: World, used: int 
     assert next(notes_on_move(view(world), FASTER, moved, [])).startswith(f"statefulset/db is down {text}")
 
 
+def test_the_plan_says_that_volumes_shrink(world: World) -> None:
+    moved = read_moved(Writer(world), view(world), SMALLER)
+    assert "shrink from 1Gi to 500Mi" in next(notes_on_move(view(world), SMALLER, moved, []))
+
+
+@pytest.mark.parametrize("size", ["20", "500m"])
+def test_a_size_without_its_unit_is_refused(world: World, size: str) -> None:
+    with pytest.raises(RefusedError, match="check its unit"):
+        choose_sizes(view(world), view(world).obj, [size])
+
+
 @pytest.fixture(scope="module")
 def cluster() -> Iterator[Cluster]:
     with stepped_cluster(nodes=3, speed=60) as made:
@@ -136,3 +148,11 @@ def test_a_quota_needs_room_for_one_more_volume(cluster: Cluster, capsys: pytest
     assert "exceeded quota: disks" in report["result"]
     code, report = resize(cluster, capsys, "--storage-class", "retained", "--storage", "500Mi", "--dry-run")
     assert (code, report["plan"]["restarted"]) == (0, ["db-0"])
+
+
+def test_a_new_volume_hides_no_files_unless_that_is_accepted(
+    cluster: Cluster, capsys: pytest.CaptureFixture[str]
+) -> None:
+    words = ("--add-claim", "wal=1Gi:/data/wal", "--dry-run")
+    assert "would hide the files there" in resize(cluster, capsys, *words)[1]["result"]
+    assert "would hide" not in resize(cluster, capsys, *words, "--ignore-problem=hidden-files")[1]["result"]

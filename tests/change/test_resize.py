@@ -390,6 +390,7 @@ def test_a_member_that_is_lost_while_others_wait_for_a_volume_comes_back_with_an
     result = start(world, partial(resize.begin, sizes={}, fields={}, added=[WAL]), resize.MACHINE, Losing(world))
     assert isinstance(result, Stop)
     assert "db-2 cannot be recreated until db-1 is restarted" in result.reason
+    assert "kubectl delete" not in result.reason
     send(world, resize.abort)
     assert isinstance(go_on(world, resize.MACHINE), Done)
     assert mounts(world) == [1, 1, 1]

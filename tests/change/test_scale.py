@@ -279,3 +279,13 @@ def test_the_wait_for_a_new_member_shows_why_it_does_not_start(impatient: None) 
     for node in list(group.world.reader.list("nodes", None)):
         group.world.client().patch("nodes", "", node["metadata"]["name"], {"spec": {"unschedulable": True}})
     assert "were unschedulable" in scale(group, 4).reason
+
+
+@pytest.mark.parametrize("policy", ["Retain", "Delete"])
+def test_no_scale_down_is_printed_that_deletes_pvcs(resize: Run, tmp_path: Path, policy: str) -> None:
+    obj = manifest("db:1")
+    obj["spec"]["persistentVolumeClaimRetentionPolicy"] = {"whenScaled": policy}
+    (file := tmp_path / "db.yaml").write_text(yaml.safe_dump(obj))
+    _, text = resize("sts/db", str(file), "--replicas", "2")
+    assert ("kubectl scale" in text) == (policy == "Retain")
+    assert ("Set whenScaled to Retain first" in text) == (policy == "Delete")

@@ -5,6 +5,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.change.cluster import statefulset
 from tests.model.operators.resources import cluster, crunchy, kafka, manifests, pool, resource, translation_of, zalando
 
 from quorate.audit.api import run_audit
@@ -190,3 +191,13 @@ def test_an_operator_of_the_user(tmp_path: Path) -> None:
 def test_mistakes_in_the_file_of_a_user(tmp_path: Path, old: str, new: str, message: str) -> None:
     with pytest.raises(ConfigError, match=message):
         own_operator(tmp_path, old, new)
+
+
+def test_a_chart_with_on_delete_and_the_recommended_labels_has_no_operator() -> None:
+    labels = {"app.kubernetes.io/name": "mariadb", "app.kubernetes.io/instance": "db"}
+    obj = statefulset(updateStrategy={"type": "OnDelete"}, selector={"matchLabels": labels})
+    obj["spec"]["template"]["metadata"]["labels"] = labels
+    obj["spec"]["template"]["spec"]["containers"][0]["image"] = "mariadb:11.8"
+    result = run_audit(evidence_of(manifests(obj)), jobs=1)
+    assert result.findings
+    assert "k8s.mariadb.com" not in str([*result.findings, *result.undecided])

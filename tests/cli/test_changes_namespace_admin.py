@@ -93,7 +93,8 @@ def test_a_change_runs_and_names_what_was_not_checked(
 
 def test_what_needs_cluster_rights_is_refused_before_any_write(run: Run, writes: list[str]) -> None:
     options = ("--storage-class retained", "--storage 500Mi", "--zone zone-a", "--adopt old", "--replicas 2")
-    for line in (*(f"resize sts/db {option}" for option in options), "drain node-1", "claims restore-test sts/db"):
+    of_claims = ("claims restore-test sts/db", "claims backup data-db-0")
+    for line in (*(f"resize sts/db {option}" for option in options), "drain node-1", *of_claims):
         result = run(f"{line} --yes")
         assert result.code != 0
         assert "which no role in a namespace gives" in result.out + result.err, line
@@ -132,3 +133,9 @@ def test_the_commands_that_read(run: Run) -> None:
     for line in ("status", "diagnose", "claims"):
         result = run(line)
         assert result.code == 0, result.out + result.err
+
+
+def test_backups_that_may_not_be_listed_are_unknown(run: Run) -> None:
+    listed = run("claims --all").out
+    assert "unknown" in listed
+    assert "none found" not in listed

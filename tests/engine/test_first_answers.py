@@ -9,6 +9,7 @@ from tests.change.cluster import view
 from tests.change.group import Group, fails, reports
 
 from quorate.engine.first_answers import MemberOptions, Recorded, ask_first, check_group
+from quorate.engine.restarts import Restarts
 from quorate.engine.steps import RefusedError
 from quorate.errors import UsageError
 
@@ -72,14 +73,26 @@ def test_a_statefulset_without_replicas_is_not_queried() -> None:
     [
         (reports(can_lose=0), "add --ignore-problem no-failure-tolerance$"),
         (reports(can_lose=0, symptoms={"no-failover": ""}), "no-failover --ignore-problem no-failure-tolerance$"),
-        (reports(symptoms={"no-failover": "", "under-replicated": ""}), "add --no-exec$"),
+        (
+            reports(symptoms={"no-failover": "", "under-replicated": ""}),
+            "run: quorate diagnose statefulset/db -n shop$",
+        ),
+        (fails("denied"), "if you know that all members are in sync, add --no-exec"),
     ],
-    ids=range(3),
+    ids=range(4),
 )
 def test_a_refusal_names_the_option_that_gives_up_least(false: Any, remediation: str) -> None:
     group = Group(false={"db-1": false})
     with pytest.raises(RefusedError, match=remediation):
         check_group(view(group.world), group.read())
+
+
+@pytest.mark.parametrize("outcome", ["timeout", "cut", "down"])
+def test_readiness_is_no_way_around_a_member_that_fails(outcome: str) -> None:
+    group = Group(false={"db-1": fails(outcome)})
+    wait = Restarts(view(group.world), group.read(), within=0).before_restart("db-2")
+    assert "quorate diagnose" in wait.hint
+    assert "--no-exec" not in wait.hint
 
 
 def test_a_problem_that_costs_data_cannot_be_ignored() -> None:
@@ -111,3 +124,10 @@ def test_replicated_software_that_cannot_be_asked_needs_no_exec_or_a_check(image
 def test_single_servers_and_stateless_pods_need_neither(image: str, replicas: int) -> None:
     group = Group(image=image, replicas=replicas, false=DENIED)
     assert not ask_first(group.reader, view(group.world), MemberOptions()).fields["queries"]
+
+
+def test_a_change_that_cannot_begin_with_the_broken_member_is_refused() -> None:
+    group = Group(false={"db-2": fails("timeout")})
+    check_group(view(group.world), group.read())
+    with pytest.raises(RefusedError, match="db-0 cannot be restarted safely"):
+        check_group(view(group.world), group.read(), first="db-0")

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 from tests.change.cluster import KilledError, send, view
-from tests.change.group import NEW, OLD, Group, fails, reports
+from tests.change.group import NEW, OLD, SENTINEL, Group, count_stale_voters, fails, reports
 from tests.change.test_leadership import add, raising, strategy, with_budget
 from tests.change.test_resize import WAL
 from tests.change.test_rollout import copy_of, images, update
@@ -16,7 +16,7 @@ from quorate.change.rollout import Plan
 from quorate.change.trial import rehearse_change
 from quorate.engine.group_view import GroupReader
 from quorate.engine.restarts import DNS_SECONDS, Restarts
-from quorate.engine.steps import Done, Stop, SwitchOver
+from quorate.engine.steps import Done, Stop, SwitchOver, Wait
 from quorate.kube.clock import SECOND
 from quorate.software.queries import Peer
 from quorate.sources.cluster.connection import RequestError
@@ -288,3 +288,39 @@ def test_an_image_that_is_not_recognised_is_asked_like_the_old_one() -> None:
     send(group.world, update("mirror/kv:1", plan=PLAN))
     tried = rehearse_change(copy_of(group.world), "shop", "db", None, rollout.MACHINE, group.read())
     assert isinstance(tried.result, Done)
+
+
+@pytest.mark.parametrize("after", ["record the rollout", "update db-2", "update db-1"])
+def test_the_members_forget_a_voter_that_has_come_back_under_a_new_id(after: str) -> None:
+    group = Group(**SENTINEL)
+    group.after[after] = partial(count_stale_voters, group, "db-0", "db-1")
+    assert isinstance(group.run(update("redis:8.8.1", plan=PLAN)), Done)
+    forgotten = [event.text for event in group.events if "forget" in event.text]
+    assert forgotten == ["let db-0 forget 1 stale voter", "let db-1 forget 1 stale voter"]
+
+
+@pytest.mark.parametrize(
+    "other",
+    [{"db-2": fails("timeout")}, {"db-2": IDLE}, {"db-0": reports(known_voters=5, usable_voters=4, can_lose=0)}],
+    ids=["late", "out of sync", "voters elsewhere"],
+)
+def test_no_voter_is_forgotten_that_may_be_alive(other: dict[str, Any]) -> None:
+    group = Group(**SENTINEL)
+    count_stale_voters(group, "db-0")
+    group.false.update(other)
+    assert isinstance(Restarts(view(group.world), group.read(), 0).before_restart("db-0"), Wait)
+
+
+@pytest.mark.parametrize("budgets", [True, False])
+def test_the_restarts_for_a_new_volume_respect_a_pdb(budgets: bool) -> None:
+    group = Group()
+    with_budget(group.world, {"app": "db"}, 3)
+    begin = partial(resize.begin, sizes={}, fields={}, added=[WAL], queries=True, budgets=budgets)
+    assert isinstance(group.run(begin, resize.MACHINE), Stop if budgets else Done)
+    assert ("db-0" in group.story) != budgets
+
+
+def test_a_simulated_member_keeps_its_data_when_it_gets_a_further_volume() -> None:
+    group = Group(command=("etcd", "--data-dir=/data"))
+    begin = partial(resize.begin, sizes={}, fields={}, added=[WAL], queries=True)
+    assert isinstance(group.run(begin, resize.MACHINE), Done)

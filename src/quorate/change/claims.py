@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
+from quorate.change import permissions
 from quorate.change.claim_backup import ClaimBackup, SnapshotView, UseWatch
 from quorate.engine.runner import MANAGER, Show, run_steps
 from quorate.engine.steps import Decision, Do, Done, RefusedError, Stop, Wait
@@ -25,15 +26,13 @@ from quorate.kube.objects import field_at, labels_of, name_of, namespace_of, sta
 from quorate.kube.pod import is_terminating
 from quorate.kube.stateful_sets import CLAIMS, PODS, RECORD_LABEL
 from quorate.kube.times import optional_time_text, time_text
-from quorate.kube.volume_snapshots import CLASSES, SNAPSHOTS, is_default
-from quorate.model.command import NO_CLUSTER, KubeconfigOptions, describe, kubectl, quorate
+from quorate.kube.volume_snapshots import CLASSES, CONTENTS, SNAPSHOTS, is_default
+from quorate.model.command import NO_CLUSTER, KubeconfigOptions, describe, quorate
 from quorate.model.evidence import FORBIDDEN, Evidence, UnreadResource
 from quorate.model.evidence_time import latest_time
-from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import Delete, ObjectRef
-from quorate.model.kubectl import commands_for
-from quorate.model.not_judged import with_shown_names
+from quorate.model.fix import Delete
 from quorate.model.redaction import sanitize
+from quorate.model.storage.claim_deletion import reasons_to_keep
 from quorate.model.storage.claim_usage import (
     DELETE_AFTER,
     DELETED,
@@ -45,7 +44,6 @@ from quorate.model.storage.claim_usage import (
     Claim,
     claims_of,
 )
-from quorate.model.upgrades.renames import renames_among
 from quorate.report.output import progress
 from quorate.sources.cluster.reader import check_namespace
 from quorate.sources.cluster.writer import ClusterWriter, live_writer
@@ -125,41 +123,6 @@ def keeps_volume(claim: Claim) -> bool:
     return claim.volume is not None and reclaim_policy(claim.volume) == "Retain"
 
 
-def in_use(claim: Claim) -> str:
-    """Return the sentence that names the users of a PVC."""
-    return f"{with_shown_names(', '.join(claim.users))} uses PVC {name_of(claim.obj)}"
-
-
-def reasons_to_keep(claim: Claim, seen: Evidence, kubeconfig: KubeconfigOptions = NO_CLUSTER) -> Iterator[str]:
-    """Yield why the PVC must not be deleted, each with what to do."""
-    namespace, name = key_of(claim.obj)
-    kind, _, owner_name = claim.owner.partition("/")
-    unmark = quorate("claims", "unmark", name, n=namespace).for_cluster(kubeconfig)
-    if claim.users:
-        yield in_use(claim)
-    elif claim.idle == "stopped":
-        (deletion,) = commands_for([Delete(ObjectRef(kind, namespace, owner_name))])
-        yield (
-            f"{with_shown_names(claim.owner)} is stopped, and needs PVC {name} when it runs again: if it never will, delete it "
-            f"first ({deletion.for_cluster(kubeconfig)})"
-        )
-    if not claim.member and (owner := owner_of_object(claim.obj)) is not None:
-        what = "would recreate it empty" if owner.gitops else "manages it"
-        yield f"{owner.name} {what}: remove PVC {name} there ({owner.edit or 'in its repository'})"
-    for rename in (r for r in renames_among(claims_of(seen, namespace)) if claim in r.old):
-        yield (
-            f"{with_shown_names(rename.owner)} began on empty volumes, and its data may be in PVC {name}: "
-            f"{rename.likeness}. If it is not needed, mark it and wait ({rename.mark.for_cluster(kubeconfig)})"
-        )
-    if (until := claim.delete_after) is not None and until > seen.now:
-        yield f"PVC {name} is marked to be kept until {time_text(until)}; to delete it sooner: {unmark}"
-    if until is None and (text := annotation(claim.obj, DELETE_AFTER)):
-        yield f"PVC {name} is marked to be kept until {text!r}, which is not a date: {unmark}"
-    for resource in filter(seen.why_unread, WORKLOADS):
-        check = kubectl("auth", "can-i", "list", resource, n=namespace).for_cluster(kubeconfig)
-        yield f"{resource} could not be listed, and one may use PVC {name} ({check})"
-
-
 def snapshot_class(writer: ClusterWriter, claim: Claim) -> str:
     """Return the VolumeSnapshotClass for the PVC's volume. Raises RefusedError if it cannot be backed up, RequestError."""
     name = name_of(claim.obj)
@@ -169,6 +132,10 @@ def snapshot_class(writer: ClusterWriter, claim: Claim) -> str:
         raise RefusedError(
             f"PVC {name} is Terminating, so Kubernetes takes no snapshot of it: copy its data by other means"
         )
+    try:
+        permissions.require(writer, "a backup that outlives its namespace", CONTENTS, "patch")
+    except permissions.NotPermittedError as refusal:
+        raise RefusedError(*refusal.reasons, f"Or back up PVC {name} {ELSEWHERE}.") from None
     if isinstance(classes := writer.list_or_code(CLASSES, "", (404,)), int):
         raise RefusedError(f"this cluster does not support VolumeSnapshots: back up PVC {name} {ELSEWHERE}")
     return choose_class(claim, classes)

@@ -35,7 +35,7 @@ def claims_formats(seen: Evidence, claims: Sequence[Claim], given: Input, price:
     rows = [claim_row(c, price, successors.get(key_of(c.obj), "")) for c in claims if everything or not c.users]
     released = [_volume_row(v, price) for v in released_volumes(seen, namespace) if not given.has_selection]
     data = {"claims": rows, "releasedVolumes": released, "notes": _notes(seen, rows)}
-    blocks = list(_blocks(data, len(claims), seen.now, namespace))
+    blocks = list(_blocks(data, len(claims), seen, namespace))
     shown = {key_of(claim.obj) for claim in claims}
     for rename in (r for r in renames if any(key_of(claim.obj) in shown for claim in (*r.old, *r.new))):
         text = f"{with_shown_names(rename.sentence)}: {rename.likeness}. {rename.fix.title}:"
@@ -114,18 +114,19 @@ def _notes(seen: Evidence, rows: list[Row]) -> list[str]:
     if any(r["state"] == "unused" and r["unusedSince"] is None for r in rows):
         notes.append("some ages are unknown: Kubernetes records when a PVC became unused only since 1.37")
     if seen.unread:
-        notes.append(
-            f"not read: {', '.join(u.resource for u in seen.unread)}; PVCs that these use may be listed as unused"
-        )
+        effect = "; PVCs that these use may be listed as unused" if any(map(seen.why_unread, WORKLOADS)) else ""
+        notes.append(f"not read: {', '.join(u.resource for u in seen.unread)}{effect}")
     return notes
 
 
-def _blocks(document: dict[str, Any], number: int, now: Instant, namespace: str) -> Iterator[Block]:
+def _blocks(document: dict[str, Any], number: int, seen: Evidence, namespace: str) -> Iterator[Block]:
+    now = seen.now
+    no_backup = "unknown" if seen.why_unread(SNAPSHOTS) else "none found"
     where = f" in namespace {namespace}" if namespace else ""
     rows, released = document["claims"], document["releasedVolumes"]
     unused = [r for r in rows if r["state"] == "unused"]
     if rows:
-        yield _table([_claim_cells(r if not namespace else {**r, "namespace": ""}, now) for r in rows])
+        yield _table([_claim_cells(r if not namespace else {**r, "namespace": ""}, now, no_backup) for r in rows])
     if unused:
         yield Paragraph(
             f"{len(unused)} of {number} PVCs{where} {'is' if len(unused) == 1 else 'are'} unused{_sum(unused)}."
@@ -151,7 +152,7 @@ def _sum(rows: list[Row]) -> str:
     return (f": {total}" if rows else "") + (f", {cost:.2f} a month" if cost else "")
 
 
-def _claim_cells(row: Row, now: Instant) -> Row:
+def _claim_cells(row: Row, now: Instant, no_backup: str) -> Row:
     belonged, state = row["pod"] or with_shown_names(row["owner"]), row["ownerState"]
     reason = f" ({state})" if state else ""
     until = row["deleteAfter"] or ""
@@ -162,7 +163,7 @@ def _claim_cells(row: Row, now: Instant) -> Row:
         "CLASS": row["storageClass"],
         "UNUSED FOR": "in use" if row["usedBy"] else _age(row, now),
         "BELONGS TO": f"{belonged}{reason}",
-        "LAST BACKUP": f"{_since(row['lastBackup'], now)} ago" if row["lastBackup"] else "none found",
+        "LAST BACKUP": f"{_since(row['lastBackup'], now)} ago" if row["lastBackup"] else no_backup,
         "IF DELETED": {"Retain": RETAINED, "": ""}.get(row["reclaimPolicy"], LOST),
         "KEPT UNTIL": until[:10] + (" (expired)" if until and parse_time(until) < now else ""),
         "COST/MONTH": _money(row["costPerMonth"]),

@@ -25,7 +25,7 @@ from quorate.engine.group_view import READ, GroupReader, GroupView
 from quorate.engine.record import DamagedRecordError, kind_of
 from quorate.engine.restarts import DNS_SECONDS, Restarts
 from quorate.engine.runner import NOT_FOUND, TEMPORARY, Event, Show, run_steps
-from quorate.engine.steps import Do, Done, Stop, SwitchOver, Wait
+from quorate.engine.steps import Act, Do, Done, Stop, SwitchOver, Wait
 from quorate.engine.view import CONFIG_MAPS, SetView, record_ref
 from quorate.engine.waits import WaitExplainer
 from quorate.kube import Obj, selectors
@@ -81,7 +81,7 @@ LOST = "its node is not ready, and cannot confirm that it has stopped"
 
 Checks = Callable[[str, str], str]
 """Runs the user's checks on (namespace, pod). Returns why they fail; "" if they pass."""
-Step = Do | SwitchOver | Wait | Stop | None
+Step = Do | SwitchOver | Act | Wait | Stop | None
 """For one group or pod. A Stop leaves the others alone; None: it needs nothing more."""
 
 
@@ -299,6 +299,7 @@ class Drain:
     pending     the pods to evict that cannot start on another node
     losses      the pods whose eviction cannot be undone, with the reason
     planned     the pods to evict, as the plan saw them
+    skipped     the terminating pods that were last seen on the nodes, and are not waited for
     """
 
     writer: ClusterWriter
@@ -310,6 +311,7 @@ class Drain:
     pending: set[str] = field(default_factory=set)
     losses: dict[str, str] = field(default_factory=dict)
     planned: list[Obj] = field(default_factory=list)
+    skipped: list[Obj] = field(default_factory=list)
     _nodes: dict[str, Obj] = field(default_factory=dict)
     _pods: list[Obj] = field(default_factory=list)
     """Those that must leave the nodes, as of the beginning of this round."""
@@ -361,9 +363,11 @@ class Drain:
         groups = GroupReader(self.writer, self.members)
         while True:
             result = run_steps(self._decide, self.read_nodes, self.writer, on_event, groups)
-            if isinstance(result, Done) or not (self._acting and isinstance(self._steps[self._acting], SwitchOver)):
+            if isinstance(result, Done) or not (
+                self._acting and isinstance(self._steps[self._acting], SwitchOver | Act)
+            ):
                 return result
-            self._steps[self._acting] = result  # A failed switchover stops only its group.
+            self._steps[self._acting] = result  # A failed request to the members stops only its group.
 
     def left(self) -> Iterator[Left]:
         """Yield the pods that were last seen on the nodes, and the groups that are not back."""
@@ -393,7 +397,7 @@ class Drain:
         self._nodes = read_nodes(self.writer, self.record.nodes)
         return self._nodes
 
-    def _decide(self, nodes: dict[str, Obj]) -> Do | SwitchOver | Wait | Stop | Done:
+    def _decide(self, nodes: dict[str, Obj]) -> Do | SwitchOver | Act | Wait | Stop | Done:
         if self._is_empty:
             writes = (release(node, aborts=False) for node in nodes.values() if stored_record(node))
             return next(writes, None) or Done(f"drained {join_words(self.record.nodes)}")
@@ -408,14 +412,14 @@ class Drain:
                 subject, decide = self._round[0]
                 step = decide()
                 self._round.popleft()
-                if isinstance(step, Do | SwitchOver):
+                if isinstance(step, Do | SwitchOver | Act):
                     # Asking the members may have taken long, and meanwhile the drain may have been aborted.
                     if stop := self._until_cordoned(self.read_nodes()):
                         return stop
                     self._steps[subject], self._acting = step, subject
                     return step
                 self._steps[subject] = step
-            if not self._has_waited and not any(isinstance(s, Do | SwitchOver) for s in self._steps.values()):
+            if not self._has_waited and not any(isinstance(s, Do | SwitchOver | Act) for s in self._steps.values()):
                 return self._end_of_round(nodes)
             self._begin_round()
 
@@ -477,9 +481,11 @@ class Drain:
 
     def _read_pods(self) -> list[Obj]:
         lists = ((node, self.writer.select(PODS, fieldSelector=f"spec.nodeName={node}")) for node in self.record.nodes)
-        return [pod for node, pods in lists for pod in pods if node_of(pod) == node and self.must_leave(pod)]
+        present = [pod for node, pods in lists for pod in pods if node_of(pod) == node]
+        self.skipped = [pod for pod in present if self._is_skipped(pod)]
+        return [pod for pod in present if self.must_leave(pod)]
 
-    def _end_of_round(self, nodes: dict[str, Obj]) -> Do | SwitchOver | Wait | Stop | Done:
+    def _end_of_round(self, nodes: dict[str, Obj]) -> Do | SwitchOver | Act | Wait | Stop | Done:
         """Nothing could be done in this round."""
         self._has_waited = True
         if waits := [step for step in self._steps.values() if isinstance(step, Wait)]:
@@ -589,7 +595,7 @@ class Drain:
             view = get_view(application, evidence)
             answers = reader.read(view, queries=True) if queries else GroupView(application=application)
             step = self._next(group, application, view, answers)
-        if isinstance(step, Do | SwitchOver) and (queries or self.checks) and self._has_changed(application):
+        if isinstance(step, Do | SwitchOver | Act) and (queries or self.checks) and self._has_changed(application):
             step = Wait(f"until the pods of {ref.name} stop changing", self.timeout, detail="one has just changed")
         if isinstance(step, Wait):
             return replace(step, until=step.until + where)
@@ -681,7 +687,7 @@ class Drain:
             return Wait(f"until {operator} has moved the primary away from {name_of(primary)}", self.timeout, hint)
         return None
 
-    def _before_eviction(self, pod: Obj, application: Application, gate: Restarts) -> SwitchOver | Wait | Stop | None:
+    def _before_eviction(self, pod: Obj, application: Application, gate: Restarts) -> Step:
         """Return what the gate needs first, once nothing else changes the group's members."""
         name = name_of(pod)
         step = gate.before_restart(name)

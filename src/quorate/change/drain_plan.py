@@ -27,12 +27,13 @@ from quorate.kube.objects import controller_of, labels_of, name_of, namespace_of
 from quorate.kube.pod import claim_names, grace_period, is_ready, is_terminating, node_of
 from quorate.kube.stateful_sets import PODS
 from quorate.model.application import Application
+from quorate.model.command import quorate
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
 from quorate.model.gate import outage_without
 from quorate.model.pod_owner import owner_of
 from quorate.model.storage.directories import data_directories
-from quorate.model.storage.local_data import volumes_with_data
+from quorate.model.storage.local_data import holds_data, volumes_with_data
 from quorate.model.upgrades.revisions import successor_steps, unsupported_successor
 from quorate.model.wording import join_words, some
 from quorate.sources.cluster.connection import RequestError
@@ -160,10 +161,9 @@ def _losses(pod: Obj, application: Application | None, namespace: Evidence, opti
     # The pod counts, not the template of its workload, which may have changed since.
     alone = workload_of_pods([pod], namespace)
     workloads = (w for w in application.workloads if uid_of(pod) in map(uid_of, w.pods)) if application else ()
-    recognised = next(iter(workloads), alone).own
-    directories = data_directories(alone.obj, alone.context, recognised.software)
-    holds_data = recognised.holds_data if recognised.software.known else None
-    for volume in volumes_with_data(pod, directories, holds_data=holds_data):
+    workload = next(iter(workloads), alone)
+    directories = data_directories(alone.obj, alone.context, workload.own.software)
+    for volume in volumes_with_data(pod, directories, holds_data=holds_data(workload)):
         text = f"any data in its {volume.kind} {volume.name} ({volume.path}) is deleted with it"
         yield Loss(text, "--delete-emptydir-data", options.delete_emptydir_data)
 
@@ -221,7 +221,7 @@ def _volumes(pod: Obj, kind: str) -> list[str]:
 def _obstacles(pod: Obj, application: Application | None, state: Evidence, options: DrainOptions) -> Iterator[str]:
     """Yield why the pod must not be evicted, wherever it could start."""
     if drain.is_lost(state.get("nodes", "", node_of(pod)) or {}) and not options.skip_wait_after:
-        yield drain.LOST
+        yield f"{drain.LOST}. Run: {quorate('diagnose', f'node/{node_of(pod)}')}"
     if reason := drain.dying_claim(pod, state):
         yield reason
     if UNSUPPORTED_VERSION not in options.ignore_problem and (unsupported := unsupported_successor(state, pod)):

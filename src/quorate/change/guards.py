@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from quorate.change.resize import CLASS, IMMUTABLE
-from quorate.engine.restarts import UNSUPPORTED_VERSION
+from quorate.engine.restarts import HIDDEN_FILES, UNSUPPORTED_VERSION
 from quorate.engine.steps import RefusedError
 from quorate.engine.view import SetView, open_rollout
 from quorate.kube import Obj, go_yaml
@@ -34,12 +34,15 @@ from quorate.model.external_owners import (
 )
 from quorate.model.fix import ObjectRef
 from quorate.model.manifests import group_and_kind
+from quorate.model.storage.directories import is_within, mounts_of
 from quorate.model.upgrades.versions import version_steps
 from quorate.model.workload import Workload
 from quorate.software.operator_entry import Operator, operator_of_pods, operators
 from quorate.sources.cluster.writer import ClusterWriter
 
 EBS = ("ebs.csi.aws.com", "ebs.csi.eks.amazonaws.com", "kubernetes.io/aws-ebs")
+MIN_SIZE = "1Mi"
+"""A smaller size lacks its unit, or has "m", which means thousandths of a byte."""
 
 
 def check_set(
@@ -163,6 +166,8 @@ def by_template(view: SetView, obj: Obj, option: str, wanted: Sequence[str]) -> 
 def choose_sizes(view: SetView, obj: Obj, wanted: Sequence[str], *, claims_only: bool = False) -> dict[str, str]:
     """Return the size by claim template, as the server writes it back. Raises RefusedError."""
     out = {name: canonical(size) for name, size in by_template(view, obj, "--storage", wanted).items()}
+    if tiny := next((size for size in out.values() if compare(size, MIN_SIZE) < 0), None):
+        raise RefusedError(f"--storage {tiny} is less than {MIN_SIZE}: check its unit, e.g. Gi")
     for ordinal in ordinals(obj):
         for template, size in out.items():
             if (claim := view.claim(template, ordinal)) is not None:
@@ -232,6 +237,19 @@ def choose_volumes(view: SetView, obj: Obj, wanted: Sequence[tuple[str, str, str
                 f"{name}=SIZE"
             )
     return [{"name": n, "size": canonical(s), "path": p, "container": containers[0]} for n, s, p in wanted]
+
+
+def check_hidden_files(obj: Obj, added: Sequence[Obj]) -> None:
+    """Raise RefusedError if one of these volumes, which begin empty, would be mounted over a folder of a lasting one."""
+    containers = {container["name"]: container for container in obj["spec"]["template"]["spec"]["containers"]}
+    for volume in added:
+        for mount in mounts_of(obj, containers[volume["container"]]):
+            if mount.lasts and is_within(volume["path"], mount.path):
+                raise RefusedError(
+                    f"{volume['path']} is on the volume {mount.volume}. The new volume begins empty, and would hide "
+                    "the files there: none are copied.",
+                    f"Choose a path outside {mount.path}. If the folder has no files, add --ignore-problem {HIDDEN_FILES}",
+                )
 
 
 def check_committed(view: SetView, obj: Obj, spec: Obj, how: str) -> None:
@@ -361,9 +379,8 @@ def notes_on_driver(view: SetView, obj: Obj, sizes: dict[str, str]) -> Iterator[
         yield "EBS allows four modifications of a volume in 24 hours, one at a time: choose a size with headroom"
 
 
-def notes_on_restarts(view: SetView, obj: Obj) -> Iterator[str]:
-    """Yield a note if the application is unavailable while one pod restarts."""
-    application = Application([Workload(obj)])
+def notes_on_restarts(view: SetView, application: Application) -> Iterator[str]:
+    """Yield a note if the application, with all its workloads, is unavailable while one pod restarts."""
     if application.is_single:
         yield f"{view.ref.argument} has one replica: it is down while the pod restarts"
     elif application.replicas == application.needed == 2:
@@ -385,8 +402,9 @@ def check_versions(obj: Obj, new: Obj, ignored: Collection[str]) -> list[str]:
     return notes
 
 
-def notes_on_owner(obj: Obj) -> Iterator[str]:
-    """Yield what the user has to do elsewhere, so that the change lasts."""
+def notes_on_owner(obj: Obj, *, is_immutable: bool = False) -> Iterator[str]:
+    """Yield what the user has to do elsewhere, so that the change lasts. `is_immutable`: no update could undo it."""
     release = helm_release(obj)
     if release is not None:
-        yield f"make the same change in the values of Helm release {release[0]} before its next upgrade"
+        rollback = "; a helm rollback to the old values is refused from now on" if is_immutable else ""
+        yield f"make the same change in the values of Helm release {release[0]} before its next upgrade{rollback}"

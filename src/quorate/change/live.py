@@ -9,11 +9,20 @@ from typing import Any, NoReturn
 from quorate.change import adopt, permissions, resize, rollout
 from quorate.change.guards import notes_on_nodes
 from quorate.change.scale import steps as scale
-from quorate.change.trial import COPIED, CopyWriter, begin_and_run, causes_of, copy_of, read_for_copy, rehearse_change
+from quorate.change.trial import (
+    COPIED,
+    CopyWriter,
+    begin_and_run,
+    causes_of,
+    copy_of,
+    read_for_copy,
+    rehearse_change,
+    send_first,
+)
 from quorate.engine.first_answers import FirstAnswers, MemberOptions, Recorded, ask_first
 from quorate.engine.group_view import GroupReader, GroupView
 from quorate.engine.plan import Rehearsal
-from quorate.engine.record import kind_of
+from quorate.engine.record import kind_of, take_over
 from quorate.engine.report import ChangePrinter
 from quorate.engine.runner import MANAGER, Judge, Show, after_reading
 from quorate.engine.session import Outcome, Proposal, Session
@@ -110,12 +119,19 @@ class LiveChange:
         return GroupReader(self.writer, Members.of(self.cluster))
 
     def ask_first(
-        self, options: MemberOptions, recorded: Recorded | None = None, pods: Collection[str] | None = None
+        self,
+        options: MemberOptions,
+        recorded: Recorded | None = None,
+        pods: Collection[str] | None = None,
+        *,
+        switching: Collection[str] | None = None,
     ) -> FirstAnswers:
-        """Query the members before the plan. A change in progress goes on as `recorded`. `pods`: those that restart."""
+        """Query the members before the plan. The arguments are those of `first_answers.ask_first`."""
         with progress() as report:
             report("querying the members")
-            return ask_first(self.groups, self.view, options, recorded, pods, is_live=self.given.is_live)
+            return ask_first(
+                self.groups, self.view, options, recorded, pods, is_live=self.given.is_live, switching=switching
+            )
 
     def handle(self, command: Callable[[], int]) -> int:
         """Return the exit code of a command, and report a RefusedError that it raises."""
@@ -273,6 +289,9 @@ class LiveChange:
         now = read_view(self.writer, view.namespace, view.name)  # The answer may have taken an hour.
         if view.record is None and _identity(now) != _identity(view):
             raise RefusedError(f"{view.ref.argument} has changed since the plan was made: run the command again")
+        if now.record is not None:
+            send_first(self.writer, now, take_over)
+            now = read_view(self.writer, view.namespace, view.name)
         if view.record is not None and now.record is None:
             return Done(f"the {self.machine.kind} of {view.ref.argument} has already ended")
         state.before = now

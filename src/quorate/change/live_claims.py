@@ -25,6 +25,7 @@ from quorate.model.external_owners import helm_release
 from quorate.model.fix import Create, ObjectRef
 from quorate.model.kubectl import commands_for
 from quorate.model.not_judged import with_shown_names
+from quorate.model.storage.claim_deletion import in_use, reasons_to_keep
 from quorate.model.storage.claim_usage import Claim
 from quorate.model.target import TargetError
 from quorate.report.document import Paragraph, Span
@@ -161,7 +162,7 @@ class ClaimChange(_ItemChange):
         """Show what is lost, ask unless `yes`, and delete the PVCs."""
 
         def plan() -> list[_Item]:
-            if reasons := [r for c in self.claims for r in claims.reasons_to_keep(c, self.seen, self.kubeconfig)]:
+            if reasons := [r for c in self.claims for r in reasons_to_keep(c, self.seen, self.kubeconfig)]:
                 raise RefusedError(*reasons)
             return [self._deletion(claim, with_backup=with_backup) for claim in self.claims]
 
@@ -173,7 +174,7 @@ class ClaimChange(_ItemChange):
             unmark = partial(claims.set_mark, self.writer, claim, None)
             return _Item(name, f"Unmark PVC {name}", "it may be deleted at any time", unmark)
         if claim.users:
-            raise RefusedError(claims.in_use(claim))
+            raise RefusedError(in_use(claim))
         until = self.seen.now + keep_for
         mark = partial(claims.set_mark, self.writer, claim, until)
         note = "a mark does not schedule the deletion, and only quorate respects it"

@@ -1,6 +1,6 @@
 """The commands of a drain: say beforehand what will block or hurt, ask, run, and report what is left."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
@@ -147,9 +147,18 @@ class LiveDrain:
             self._show_left("Left:", [*plan.drain.left()])
         if outcome.state == "done":
             purpose = "use them again" if self.names[1:] else "use it again"
-            return self.printer.end("done", outcome.message, plan.notes, {purpose: kubectl("uncordon", *self.names)})
+            notes = [*plan.notes, *self._notes_on_skipped(plan.drain)]
+            return self.printer.end("done", outcome.message, notes, {purpose: kubectl("uncordon", *self.names)})
         has_begun = self.record is not None or plan.drain.has_begun
         return self.printer.report(outcome, plan.notes, self._next_commands(checks) if has_begun else {})
+
+    def _notes_on_skipped(self, run: Drain) -> Iterator[str]:
+        """A StatefulSet replaces no pod that still exists."""
+        for pod in run.skipped:
+            ref = ObjectRef.of(pod)
+            is_member = drain.controller_kind(pod) == "StatefulSet"
+            effect = ", and is not replaced until it has gone" if is_member else ""
+            yield f"{ref.full_name} is still terminating{effect}: {quorate('diagnose', ref.argument, n=ref.namespace)}"
 
     def _propose(self, plan: Plan) -> Proposal:
         """Raises RefusedError. A drain that has cordoned all its nodes goes as far as it can."""
@@ -196,6 +205,7 @@ class LiveDrain:
             plan = make_plan(state, run, self.place, dry_run=dry_run)
             if record.options.server_dry_run and given.is_live:
                 try_on_server(plan)
+                plan.notes.append("the cordons and evictions were sent to the API server as dry runs")
         if unread := [resource for resource in (SETS, BUDGETS, CLAIMS, VOLUMES) if not state.was_read(resource)]:
             plan.notes.append(f"not read, so the plan ignores them: {', '.join(unread)}")
         return plan

@@ -14,6 +14,7 @@ from quorate.change.resize import check_drains, with_changes
 from quorate.engine.first_answers import FirstAnswers, MemberOptions, check_group
 from quorate.engine.group_view import GroupView
 from quorate.engine.record import kind_of
+from quorate.engine.restarts import HIDDEN_FILES
 from quorate.engine.steps import Act, Do, RefusedError, Stop, SwitchOver, Wait, WhichNodes
 from quorate.errors import QuorateError, UsageError
 from quorate.inputs.given import Input
@@ -101,6 +102,8 @@ def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
             permissions.check_expansion(change.writer, view, sizes)
         guards.check_classes(change.writer, fields)
         added = guards.choose_volumes(view, obj, options.volumes) if options.volumes else []
+        if HIDDEN_FILES not in options.ignore_problem:
+            guards.check_hidden_files(obj, added)
         if added or moves:
             guards.check_set(view)
         if added and moves:
@@ -115,16 +118,18 @@ def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
         if not claims_only and not options.ignore_cordons:
             check_drains(view, nodes)
         first = change.ask_first(options, pods=moves or None) if added or moves else FirstAnswers()
-        check_group(view, first.group, options.ignore_problem)
+        check_group(
+            view, first.group, options.ignore_problem, first=next(iter(view.members.values()), None) if added else None
+        )
         of_move, about_move = _plan_move(change, move, first.group, nodes) if moves else ({}, [])
     except RefusedError as error:
         return change.end("refused", str(error))
     notes = (
-        *about_move,
         *guards.notes_on_sizes(view, obj, sizes),
+        *about_move,
         *guards.notes_on_fields(view, unmoved),
         *guards.notes_on_driver(view, obj, {} if moves else sizes),
-        *guards.notes_on_owner(obj),
+        *guards.notes_on_owner(obj, is_immutable=not claims_only),
         *first.notes_for(dry_run=options.dry_run),
         *["after the last step the change can no longer be aborted"] * (not claims_only),
     )
@@ -136,6 +141,7 @@ def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
         added=added,
         move=of_move,
         drains=not options.ignore_cordons,
+        budgets=not options.ignore_pdbs,
         **first.fields,
     )
     return change.start(
@@ -167,6 +173,7 @@ def _act(change: LiveChange, verb: str, options: ResizeOptions) -> int:
         recorded = machine.settings_of(view)
         first = change.ask_first(options, recorded) if recorded else FirstAnswers()
         settings = {**first.fields, **({"drains": False} if options.ignore_cordons else {})}
+        settings |= {"budgets": False} if options.ignore_pdbs else {}
         settings |= {"aborting": True} if verb == "abort" else {}
         begin = partial(machine.go_on, of_move=options.of_move, **settings) if settings or options.of_move else None
         lost = (f"unless it is ready, {pod} loses what it has written since its move" for pod in options.discard_writes)

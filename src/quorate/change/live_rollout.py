@@ -130,7 +130,7 @@ def _begin(change: LiveChange, start: _Start, judge: Judge, options: RolloutOpti
         *notes_on_leader(view, first.group, plan.leader, start.members, by_partition=start.by_partition),
         *(f"{name} is down, and is updated first" for name in view.unready(view.members)),
         *first.notes_for(dry_run=options.dry_run),
-        *guards.notes_on_restarts(view, view.obj),
+        *guards.notes_on_restarts(view, first.group.application or change.groups.recognise(view)),
         *start.notes,
     )
     return change.start(
@@ -355,8 +355,9 @@ def _continue(change: LiveChange, verb: str, judge: Judge, options: RolloutOptio
     first = FirstAnswers()
     if not goes_back or machine.restores_pods(view, recorded):
         plan = recorded.settings
-        first = change.ask_first(options, Recorded(plan.queries, plan.switchover, recorded.old, plan.needs_checks))
         pending = [pod for pod in view.pods.values() if recorded.is_updated(pod) == goes_back]
+        settings = Recorded(plan.queries, plan.switchover, recorded.old, plan.needs_checks)
+        first = change.ask_first(options, settings, switching=[name_of(pod) for pod in pending])
         check_failing_members(change.cluster, change.writer, pending, (*plan.ignored, *options.ignore_problem))
     begin = partial(machine.abort if verb == "abort" else machine.promote, **options.plan_fields(), **first.fields)
     return change.start(

@@ -28,7 +28,7 @@ from quorate.change.rebind import (
 from quorate.engine import record
 from quorate.engine.group_view import GroupView
 from quorate.engine.restarts import Restarts, until_budget_allows
-from quorate.engine.steps import Ask, Decision, Do, Done, Read, Stop, SwitchOver, Wait, until_all
+from quorate.engine.steps import Act, Ask, Decision, Do, Done, Read, Stop, SwitchOver, Wait, until_all
 from quorate.engine.view import SetView, open_rollout, why_down
 from quorate.kube import Obj
 from quorate.kube.claims import (
@@ -252,7 +252,7 @@ class _Moving:
             )
             return gone if is_terminating(left) else Do.delete(f"delete PVC {name_of(left)}", left, is_minor=True)
 
-        def first(group: GroupView) -> Do | Wait:
+        def first(group: GroupView) -> Do | Act | Wait:
             gate = self.gate(group)
             ordinal = min(
                 waiting, key=lambda i: (i in group.leaders.ordinals, not gate.goes_first(view.members[i]), -i)
@@ -494,7 +494,7 @@ class _MemberMoving:
             if is_tied(self.found.get(volume_ref(volume_name(self.view.claims[name]))) or {"spec": {}}):
                 yield name
 
-    def _stop(self, pod: Obj, group: GroupView) -> Do | Wait | SwitchOver | Stop:
+    def _stop(self, pod: Obj, group: GroupView) -> Do | Wait | SwitchOver | Act | Stop:
         if step := self.moving.gate(group).before_restart(self.name):
             return step
         if self.turn.method == REBUILD and (group.status is None or self.turn.ordinal in group.leaders.ordinals):

@@ -204,6 +204,7 @@ def snapshot_class(writer: ClusterWriter, moved: Sequence[Moved]) -> str:
 
 def notes_on_move(view: SetView, move: Move, moved: Sequence[Moved], nodes: Sequence[Obj]) -> Iterator[str]:
     """Yield what the user has to know before the first member moves."""
+    yield from dict.fromkeys(_note_on_shrink(one) for one in moved if one.is_smaller)
     yield _note_on_downtime(view, move, moved)
     if any(one.is_smaller and one.used is None for one in moved):
         yield "how much data there is could not be read. If it does not fit, the first copy fails, before a pod is stopped"
@@ -218,6 +219,11 @@ def notes_on_move(view: SetView, move: Move, moved: Sequence[Moved], nodes: Sequ
             yield f"afterwards {most[1]} of {len(view.members)} members are in zone {most[0]}: if it fails, so does their quorum"
     if any((one.new_class or {}).get("provisioner") == NO_PROVISIONER for one in moved):
         yield "the new class has no provisioner: each member needs an available PersistentVolume of it"
+
+
+def _note_on_shrink(one: Moved) -> str:
+    sizes = f"from {requested_storage(one.claim)} to {requested_storage(one.target)}"
+    return f"the {one.template} volumes shrink {sizes}, so their data moves to new ones"
 
 
 def _note_on_downtime(view: SetView, move: Move, moved: Sequence[Moved]) -> str:

@@ -14,8 +14,9 @@ from quorate.change.rebind import HELD
 from quorate.engine import record
 from quorate.engine.first_answers import Recorded
 from quorate.engine.group_view import GroupView
-from quorate.engine.restarts import Restarts
+from quorate.engine.restarts import Restarts, data_lost_with, until_budget_allows
 from quorate.engine.steps import (
+    Act,
     Ask,
     Decision,
     Do,
@@ -54,7 +55,7 @@ from quorate.kube.objects import (
     with_spec,
     without,
 )
-from quorate.kube.pod import claim_names, is_terminating
+from quorate.kube.pod import claim_names, is_ready, is_terminating
 from quorate.kube.quantity import compare
 from quorate.kube.stateful_sets import (
     FROZEN,
@@ -68,8 +69,7 @@ from quorate.kube.stateful_sets import (
     template_names,
 )
 from quorate.model.command import quorate
-from quorate.model.fix import Create, Delete, ObjectRef, merge_difference
-from quorate.model.kubectl import command_for
+from quorate.model.fix import Create, Delete, merge_difference
 from quorate.model.upgrades.revisions import revision_of
 from quorate.model.wording import verb
 
@@ -235,9 +235,8 @@ def give_volumes(view: SetView, obj: Obj, change: "Change") -> Decision | None:
         return Wait(f"until {view.ref.argument} has adopted its pods")
     if lost := [pod_name(view.name, i) for i in members if i > lacking[0] and i not in view.pods]:
         return Stop(
-            f"{', '.join(lost)} cannot be recreated until {name} is restarted. If the application tolerates both "
-            f"being down: {command_for(Delete(ObjectRef.of(lowest)))}; otherwise abort, which recreates "
-            f"{', '.join(lost)} immediately"
+            f"{', '.join(lost)} cannot be recreated until {name} is restarted, and both must not be down together. "
+            f"Abort, which recreates {', '.join(lost)} immediately, and start again"
         )
     if is_terminating(lowest):
         return Wait(f"until {name} is ready", 10 * MINUTE, "pods are restarted one at a time", about=(lowest,))
@@ -286,9 +285,12 @@ def _restart(view: SetView, change: "Change", pending: Sequence[int], summary: s
         return Stop(reason)
     names = [view.members[i] for i in pending]
 
-    def gated(group: GroupView) -> Do | Wait | SwitchOver | Stop:
+    def gated(group: GroupView) -> Do | Wait | SwitchOver | Act | Stop:
+        pod = view.pods[pending[0]]
         gate = Restarts(view, group, 10 * MINUTE, change.switchover, names, ignored=change.ignored)
-        return gate.before_restart(names[0]) or Do.delete(summary, view.pods[pending[0]])
+        budget = until_budget_allows(view, pod, gate.within) if change.budgets and is_ready(pod) else None
+        delete = Do.delete(summary, pod, irreversible=data_lost_with(view, group, pending[0]))
+        return gate.before_restart(names[0]) or budget or delete
 
     return Ask(gated, queries=change.queries)
 
@@ -323,6 +325,7 @@ class Change:
     queries        whether the members are queried before a pod is restarted
     switchover     whether a leader hands over before its restart
     ignored        the ids of the problems that do not hold a restart back
+    budgets        whether a pod is restarted for an added volume only if its PodDisruptionBudgets allow it
     move           the fields of a move.Move, if members get new volumes
     """
 
@@ -340,6 +343,7 @@ class Change:
     queries: bool = False
     switchover: bool = True
     ignored: Sequence[str] = ()
+    budgets: bool = True
     move: Obj = field(default_factory=dict)
 
     @property

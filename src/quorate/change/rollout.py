@@ -14,7 +14,7 @@ from quorate.change.leadership import NO_LEADER, goes_last
 from quorate.change.revisions import has_started
 from quorate.engine import record
 from quorate.engine.group_view import GroupView
-from quorate.engine.restarts import UNSUPPORTED_VERSION, Restarts, until_budget_allows
+from quorate.engine.restarts import UNSUPPORTED_VERSION, Restarts, data_lost_with, until_budget_allows
 from quorate.engine.steps import (
     Act,
     Ask,
@@ -47,7 +47,6 @@ from quorate.kube.stateful_sets import (
 from quorate.kube.times import human_duration
 from quorate.model.command import quorate
 from quorate.model.fix import ObjectRef, Patch
-from quorate.model.storage.local_data import volumes_with_data
 from quorate.model.upgrades.revisions import revision_of
 from quorate.model.upgrades.versions import VersionStep, version_steps
 from quorate.model.wording import verb
@@ -104,6 +103,7 @@ class Change:
     restart    whether the pods are replaced whatever their revision
     target     the name of the new revision, if it existed before: pods may then have several older ones
     pods       with `applied`, the uids of the pods to replace, by name
+    first      if the data allows no downgrade: the uid of each member's first pod with the new template, by name
     """
 
     old: Obj
@@ -119,6 +119,7 @@ class Change:
     restart: bool = False
     target: str = ""
     pods: dict[str, str] = field(default_factory=dict)
+    first: dict[str, str] = field(default_factory=dict)
 
     @property
     def settings(self) -> Plan:
@@ -306,7 +307,7 @@ def _replace_pod(view: SetView, change: Change, group: GroupView, following: int
     name = view.members[following]
     updated = updated_members(view, change)
     downgrades = refused_downgrades(view.obj, change) if following in view.outdated else []
-    irreversible = downgrades[0].reason if downgrades else _data_lost_with(view, group, following)
+    irreversible = downgrades[0].reason if downgrades else data_lost_with(view, group, following)
     summary = f"{'restart' if change.restart else 'update'} {name}"
     id = StepId("RestartPod" if change.restart else "UpdatePod", ObjectRef.of(view.pods[following]))
     delete = Do.delete(summary, view.pods[following], step=id, irreversible=irreversible)
@@ -320,16 +321,6 @@ def _replace_pod(view: SetView, change: Change, group: GroupView, following: int
     if reached != list(change.reached):
         return record.update(view, f"record that {name} is next", asdict(replace(change, reached=reached)))
     return delete if is_on_delete(view.obj) else _open(view, [following])
-
-
-def _data_lost_with(view: SetView, group: GroupView, ordinal: int) -> str | None:
-    """Return which data of a known database is deleted with this pod; None if all of it is on lasting volumes."""
-    workloads = group.application.workloads if group.application else ()
-    workload = next((one for one in workloads if one.name == view.name), None)
-    if workload is None or not (workload.own.software.known and workload.own.holds_data):
-        return None
-    volumes = volumes_with_data(view.pods[ordinal], workload.data_directories, holds_data=True)
-    return next((f"any data in its {one.kind} {one.name} ({one.path}) is deleted with it" for one in volumes), None)
 
 
 def let_return(view: SetView, obj: Obj, change: Change, partition: int) -> Do | Wait | None:
@@ -493,7 +484,7 @@ def _take_back(view: SetView, obj: Obj, change: Change, updated: list[int]) -> D
     """Return the next step for the updated pods: those that are not ready or broken first, the leader last."""
     plan = change.settings
 
-    def step(group: GroupView) -> Do | Wait | SwitchOver | Stop:
+    def step(group: GroupView) -> Do | Wait | SwitchOver | Act | Stop:
         last, gate = goes_last(view, group, plan.leader), gate_of(view, change, group, updated)
 
         def rank(i: int) -> tuple[int, ...]:
@@ -677,7 +668,17 @@ def _migrated(view: SetView, change: Change, container: str) -> list[int]:
     present = {uid_of(pod) for pod in view.pods.values()}
     if not present.issuperset(change.judged):  # A verified pod was lost, and its successor may not have started yet.
         return sorted({*updated, *view.away(view.members)})
-    return [i for i in updated if has_started(view.pods[i], container)]
+    # Nothing is known of a pod that is gone.
+    lost = [i for i, name in view.members.items() if name in change.first and change.first[name] not in present]
+    return sorted({*lost, *(i for i in updated if has_started(view.pods[i], container))})
+
+
+def _record_first_pods(view: SetView, obj: Obj, change: Change) -> Do | None:
+    """Return the write by which an abort knows that an updated pod was replaced; None if it need not know of a further one."""
+    updated = {view.members[i]: uid_of(view.pods[i]) for i in updated_members(view, change)}
+    if updated.keys() <= change.first.keys() or not restores_pods(view, change) or not refused_downgrades(obj, change):
+        return None
+    return record.update(view, "record the updated pods", asdict(replace(change, first=updated | change.first)))
 
 
 def decide(view: SetView) -> Decision:
@@ -738,6 +739,8 @@ def _advance(view: SetView, obj: Obj, change: Change, new: set[int]) -> Decision
     """Verify the pods whose turn has come, which are `new`, and then go to the next one."""
     members = ordinals(obj)
     old = [i for i in members[change.kept :] if i not in new]
+    if write := _record_first_pods(view, obj, change):
+        return write
     if step := _judge(view, obj, change, sorted(new, reverse=True), is_last=not old):
         return hold(view) or step
     if not old:

@@ -101,8 +101,14 @@ class AuditedWorkload(Workload):
         """What is known of the operator that creates it: by its resource, or by the labels of its pods."""
         if self.translation is not None:
             return self.translation.operator
-        is_operated = self.made_from or self.is_equivalent or self.on_delete or controller_of(self.obj)
-        return operator_of_pods(self.pod_labels) if is_operated or has_operator_as_manager(self.obj) else None
+        operator = operator_of_pods(self.pod_labels)
+        if operator is None or self.made_from or self.is_equivalent or controller_of(self.obj):
+            return operator
+        # Operators use OnDelete, and so do users of charts, whose pods have Kubernetes' recommended labels too.
+        has_own_labels = any(
+            not key.startswith("app.kubernetes.io/") for key in (operator.name_label, *operator.labels)
+        )
+        return operator if (self.on_delete and has_own_labels) or has_operator_as_manager(self.obj) else None
 
     @cached_property
     def translation(self) -> Translation | None:

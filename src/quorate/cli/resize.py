@@ -39,7 +39,7 @@ move_options = combined(
         metavar="IMAGE",
         help="The image of the copy Jobs, with sh and rsync; by default instrumentisto/rsync-ssh.",
     ),
-    flag("--ignore-pdbs", help="Stop a member for its copy even if a PodDisruptionBudget allows no disruption."),
+    flag("--ignore-pdbs", help="Stop or restart a member even if a PodDisruptionBudget allows no disruption."),
 )
 
 

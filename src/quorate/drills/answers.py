@@ -38,6 +38,7 @@ class PassiveApplication(SimulatedApplication):
     """
 
     def __init__(self, world: World, spec: Application, leaders: Collection[str]) -> None:
+        self._last_volumes: dict[str, str] = {}
         super().__init__(world, spec, since=world.now - 2 * SETTLED)
         self.start_takes = self.workload.stated_duration(START) or 0
         self._assign_pods()
@@ -72,6 +73,11 @@ class PassiveApplication(SimulatedApplication):
 
     def _report_ready(self, workload: Workload, pod: Obj, ready: bool) -> None:
         """Leave the pod as it is."""
+
+    def _without_added_volumes(self, pod: Obj, volume: str) -> str:
+        last = self._last_volumes.get(name_of(pod), volume)
+        self._last_volumes[name_of(pod)] = last if set(last.split("+")) < set(volume.split("+")) else volume
+        return self._last_volumes[name_of(pod)]
 
 
 class SimulatedMembers:

@@ -267,10 +267,15 @@ class Members:
 
         is_kept = (self.workload_of_pod(pod) or self.workload).has_volumes
         volume = data_identity(pod, volume_of_claim) if is_kept else uid_of(pod)
+        volume = self._without_added_volumes(pod, volume)
         first = self._first_volumes.get(self.member_of(pod)) if self._first_volumes else None
         if first and not set(volume.split("+")).isdisjoint(first.split("+")):
             volume = first
         return f"{volume}/{name_of(pod)}" if self.spec.loses_host_name else volume
+
+    def _without_added_volumes(self, pod: Obj, volume: str) -> str:
+        """Return the identity of the data before further volumes were mounted. In a drill the data may have moved to them."""
+        return volume
 
     def allow_other_volumes(self) -> None:
         """From now on a member has its data while it keeps any of its volumes. The caller knows that it is the right one."""

@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
+from quorate.engine import stale_voters
 from quorate.engine.group_view import GroupReader, GroupView
 from quorate.engine.restarts import IGNORABLE, Restarts, can_switch_over
 from quorate.engine.steps import RefusedError
@@ -130,20 +131,25 @@ def _without_answers(status: GroupStatus, options: MemberOptions) -> Iterator[st
     yield "To rely on readiness alone, add --no-exec."
 
 
-def check_group(view: SetView, group: GroupView, ignored: Collection[str] = ()) -> None:
-    """Raise RefusedError if the group has a problem that keeps every pod from being restarted. Lag alone passes with time."""
+def check_group(view: SetView, group: GroupView, ignored: Collection[str] = (), *, first: str | None = None) -> None:
+    """Raise RefusedError if the group has a problem that keeps every pod from being restarted. Lag alone passes with time.
+
+    `first` is the name of the pod that has to go first, if the change has no choice.
+    """
     if (status := group.status) is None:
         return
     own = view.members.values()
     gate = Restarts(view, group, 0, pending=own, ignored=ignored)
-    blockers = [gate.blockers(member.name) for member in status.members if member.name in own]
+    blockers = [gate.blockers(member.name) for member in status.members if member.name in ([first] if first else own)]
     has_problem = status.unknowns or any(problem.id not in ignored for problem in status.problems)
     is_lagging = any(member.is_behind for member in status.members) and not has_problem
     if blockers and all(blockers) and not is_lagging:
         fewest = min(blockers, key=len)
         remediation = gate.remediation(fewest)
         raise RefusedError(
-            f"no pod of {view.ref.argument} can be restarted safely now:",
+            f"{first} cannot be restarted safely now:"
+            if first
+            else f"no pod of {view.ref.argument} can be restarted safely now:",
             *dict.fromkeys(blocker.text for blocker in fewest),
             remediation[0].upper() + remediation[1:],
         )
@@ -162,6 +168,8 @@ def _notes_on_members(status: GroupStatus) -> Iterator[str]:
     application = status.application
     yield from (problem.text for problem in status.problems)
     yield from status.unknowns
+    if stale_voters.can_forget(status):
+        yield stale_voters.NOTE
     if application.restart_is_manual:
         yield f"each restarted member waits for a manual step: {application.manual_step('restart')}"
 

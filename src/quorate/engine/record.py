@@ -26,6 +26,8 @@ C = TypeVar("C")
 FIELD = "change.json"
 MANAGERS = "managers.json"
 """The key with the managedFields that the StatefulSet and its PVCs had before the change, by "kind/name"."""
+TAKEOVERS = "takeovers"
+"""The key that counts the resumes and aborts. A process that sees it rise leaves the change to the newer one."""
 
 
 class DamagedRecordError(QuorateError):
@@ -84,7 +86,21 @@ def reason_to_leave(first: Obj, present: Obj) -> str:
         return f"another process ended this {kind_of(first)}, and a new {kind_of(present)} is in progress"
     if load(present).get("aborting") and not load(first).get("aborting"):
         return f"another process is aborting this {kind_of(first)}"
+    if _takeovers(present) != _takeovers(first):
+        return f"another process has taken over this {kind_of(first)}"
     return ""
+
+
+def take_over(view: SetView) -> Do:
+    """Return the first write of a resume or an abort, after which no other process works on the change."""
+    assert view.record is not None
+    body = {"data": {TAKEOVERS: str(_takeovers(view.record) + 1)}}
+    return Do.patch(f"take over the {kind_of(view.record)}", view.record, body)
+
+
+def _takeovers(record: Obj) -> int:
+    count = str(field_at(record, "data").get(TAKEOVERS))
+    return int(count) if count.isdecimal() else 0
 
 
 def after_removal(view: SetView, *, is_held: bool, is_complete: bool) -> Do | Done | Stop:

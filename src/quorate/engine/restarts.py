@@ -4,7 +4,8 @@ from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 
 from quorate.engine.group_view import GroupView
-from quorate.engine.steps import Stop, SwitchOver, Wait
+from quorate.engine.stale_voters import EFFECTS, forget_stale_voters
+from quorate.engine.steps import Act, Stop, SwitchOver, Wait
 from quorate.engine.switchover import candidates, member_of, obstacle, section_of, successors
 from quorate.engine.view import SetView
 from quorate.kube import Obj
@@ -13,13 +14,15 @@ from quorate.kube.clock import SECOND, Duration
 from quorate.kube.objects import name_of
 from quorate.kube.pod import available_at
 from quorate.model.command import get, quorate
-from quorate.model.gate import NO_TOLERANCE, NOT_ASKED, OUTAGE, Blocker, Gate
+from quorate.model.gate import NO_TOLERANCE, NOT_ASKED, OUTAGE, UNKNOWN_STATE, Blocker, Gate
 from quorate.model.status.group import GroupStatus, MemberStatus
+from quorate.model.storage.local_data import holds_data, volumes_with_data
 
 DNS_SECONDS = 35
 """Until a pod has been ready for so long, peers and clients may get the address of its predecessor. CoreDNS caches for 30 s."""
 UNSUPPORTED_VERSION = "unsupported-version"
 UNREPLICATED_WRITES = "unreplicated-writes"
+HIDDEN_FILES = "hidden-files"
 IGNORABLE = (
     "quota-full",
     "writes-refused",
@@ -29,6 +32,7 @@ IGNORABLE = (
     NO_TOLERANCE,
     UNSUPPORTED_VERSION,
     UNREPLICATED_WRITES,
+    HIDDEN_FILES,
 )
 """For --ignore-problem. They may last for ever, or until the change is complete."""
 
@@ -52,10 +56,12 @@ class Restarts:
     rolls_back: bool = False
     ignored: Collection[str] = ()
 
-    def before_restart(self, name: str) -> SwitchOver | Wait | Stop | None:
+    def before_restart(self, name: str) -> SwitchOver | Act | Wait | Stop | None:
         """Return what must happen before this pod is restarted; None if it may go now."""
         if blockers := self.blockers(name):
             return self._wait(f"until the group can do without {name}", *blockers)
+        if forget := self._forget():
+            return forget
         status = self.group.status
         member = status and member_of(status, name)
         if not (status and member) or self._gate(status).is_out(member):
@@ -70,9 +76,11 @@ class Restarts:
                 return self._wait(f"until service/{service} points to the leader", stale)
         return None
 
-    def until_caught_up(self, names: Iterable[str]) -> Wait | None:
-        """Return the wait until these pods have rejoined their group; None if they have."""
-        members = (m for m in self.group.status.members if m.name in names) if self.group.status else ()
+    def until_caught_up(self, names: Iterable[str]) -> Act | Wait | None:
+        """Return the next step until these pods have rejoined their group; None if they have."""
+        members = [m for m in self.group.status.members if m.name in names] if self.group.status else []
+        if members and (forget := self._forget()):
+            return forget
         for member in members:
             blockers = self._gate(member.group).rejoin_blockers(member)
             if blockers and blockers[0].id == NO_TOLERANCE:
@@ -90,13 +98,14 @@ class Restarts:
         return has_fault and not self.blockers(name)
 
     def blockers(self, name: str) -> list[Blocker]:
-        """Return why the group cannot do without this pod now."""
+        """Return why the group cannot do without this pod now, apart from what `before_restart` repairs first."""
         status = self.group.status
         if status is None and self.group.application is not None:
             status = GroupStatus(self.group.application, {})
         if status is None or member_of(status, name) is None:
             return []
-        return self._gate(status).blockers([name])
+        repaired = EFFECTS if self._forget() else ()
+        return [blocker for blocker in self._gate(status).blockers([name]) if blocker.id not in repaired]
 
     def remediation(self, blockers: Iterable[Blocker]) -> str:
         """Return what the user can do about these, with the option that gives up the fewest checks."""
@@ -104,10 +113,20 @@ class Restarts:
         ids = dict.fromkeys((*self.ignored, *(blocker.id for blocker in blockers)))
         if self.group.status is None:
             return see
-        if not set(ids) <= set(IGNORABLE):
-            return f"{see}; to rely on readiness alone, without a switchover, add --no-exec"
+        if ids.keys() - {
+            *IGNORABLE,
+            UNKNOWN_STATE,
+        }:  # Readiness hides such faults, so --no-exec would add a second one.
+            return (
+                f"{see}; if it does not pass, run: {quorate('diagnose', self.view.ref.argument, n=self.view.namespace)}"
+            )
+        if UNKNOWN_STATE in ids:
+            return f"{see}; if you know that all members are in sync, add --no-exec, which also skips the switchover"
         options = " ".join(f"--ignore-problem {id}" for id in ids)
         return f"{see}; to go on although writes may fail during each restart, add {options}"
+
+    def _forget(self) -> Act | None:
+        return forget_stale_voters(self.group.status) if self.group.status else None
 
     def _gate(self, status: GroupStatus) -> Gate:
         """The plan has named an outage that no order avoids, and `ask_first` has decided whether readiness is enough."""
@@ -151,6 +170,18 @@ def until_budget_allows(view: SetView, pod: Obj, within: Duration) -> Wait | Non
         return None
     hint = f"see {get('poddisruptionbudget', budget, n=view.namespace)}; to restart the pod anyway, add --ignore-pdbs"
     return Wait(f"until pdb/{budget} allows the restart of {name_of(pod)}", within, hint)
+
+
+def data_lost_with(view: SetView, group: GroupView, ordinal: int) -> str | None:
+    """Return which data of a known database is deleted with this pod; None if all of it is on lasting volumes."""
+    workloads = group.application.workloads if group.application else ()
+    workload = next((one for one in workloads if one.name == view.name), None)
+    if workload is None or not holds_data(workload):
+        return None
+    if volumes := volumes_with_data(view.pods[ordinal], workload.data_directories, holds_data=True):
+        return f"any data in its {volumes[0].kind} {volumes[0].name} ({volumes[0].path}) is deleted with it"
+    unmounted = (one.shown.path for one in workload.data_directories if not (one.mount.volume or one.doubt))
+    return next((f"its data in {path} is on no volume, and is deleted with it" for path in unmounted), None)
 
 
 def can_switch_over(leader: MemberStatus) -> bool:

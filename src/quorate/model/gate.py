@@ -26,6 +26,8 @@ NOT_ASKED = "members-not-asked"
 """The software replicates, and none of its members could be asked."""
 OUTAGE = "unavoidable-outage"
 """All members are up, and still one restart is an outage, as with two members of etcd. Waiting does not help."""
+UNKNOWN_STATE = "member-state-unknown"
+"""A query has failed for a reason that says nothing about the member, such as a refused login."""
 NO_TOLERANCE = "no-failure-tolerance"
 CAUSED_BY_REPLICAS = ("no-failover", "under-replicated", "waiting-for-standby")
 """What the others report while a replica takes no part."""
@@ -105,9 +107,9 @@ class Gate:
                 yield Blocker(problem.text, problem.id)
         yield from _not_in_sync(other for other in status.members if other.name not in excused)
         for peer in status.elsewhere:
-            yield Blocker(f"{peer.names[0]} {ELSEWHERE}")
+            yield Blocker(f"{peer.names[0]} {ELSEWHERE}", UNKNOWN_STATE)
         if member.state is None and _may_lead(member):
-            yield Blocker(f"{why_not_in_sync(member)}, and may be the leader")
+            yield Blocker(f"{why_not_in_sync(member)}, and may be the leader", _id_if_unknown(member))
         yield from _no_tolerance(member)
 
     def _excused(self, member: MemberStatus) -> set[str]:
@@ -207,9 +209,15 @@ def _no_tolerance(member: MemberStatus) -> Iterator[Blocker]:
 def _not_in_sync(members: Iterable[MemberStatus]) -> Iterator[Blocker]:
     for member in members:
         if member.state is None or (member.group.is_replicated and not member.in_sync):
-            yield Blocker(why_not_in_sync(member))
+            yield Blocker(why_not_in_sync(member), _id_if_unknown(member))
         elif member.gaps:
-            yield Blocker(f"{member.name}: {member.gaps[0]}")
+            yield Blocker(f"{member.name}: {member.gaps[0]}", UNKNOWN_STATE)
+
+
+def _id_if_unknown(member: MemberStatus) -> str | None:
+    """A member that is down, late or behind has a fault. Of any other, only our query has failed."""
+    is_unknown = member.in_sync is None and member.answer.outcome not in LATE
+    return UNKNOWN_STATE if is_unknown else None
 
 
 # The same question about the actions of a fix, whose pods may belong to any application.

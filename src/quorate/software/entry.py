@@ -291,6 +291,8 @@ class Members(Section):
     """The StatefulSet is the fixed primary. This and the next two are also searched for in its name."""
     arbiter_if: Pattern = ""
     """Its members have no data."""
+    arbiter_is_stateless: bool = False
+    """Such a member also keeps no metadata that the group needs, unlike a controller or a cluster manager."""
     no_vote_if: Pattern = ""
     """Its members have no vote."""
     any_name: bool = False

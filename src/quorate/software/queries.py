@@ -130,6 +130,10 @@ class MemberState(Section):
     """It may become the leader. A delayed replica may not, nor one that the configuration excludes."""
     can_lose: Number | None = None
     """The failure tolerance, if the software knows of a limit that counting the members does not show."""
+    known_voters: Number | None = None
+    """The voters of which it needs a majority, itself included, if it keeps counting those that are gone."""
+    usable_voters: Number | None = None
+    """Those of them that it reaches."""
     members: tuple[Peer, ...] | None = None
     """All members of the group, itself included."""
     replicas: tuple[Peer, ...] | None = None
@@ -183,7 +187,8 @@ class Scaling(Section):
     remove: Action | None = None
     """Takes the target off the list of `members` while its pod still runs. Without it, the pod is just stopped."""
     forget: Action | None = None
-    """Runs in each voter in turn when the target's pod is gone. It must itself wait for its result: no state shows that."""
+    """Runs in each voter in turn when the target's pod is gone, and must itself wait for its result. Other changes run it in a
+    voter whose `known_voters` include some that were replaced."""
     add: Action | None = None
     """Puts the target on the list of `members` before its pod starts, without a vote, as it may never come."""
     promote: Action | None = None

@@ -5,7 +5,7 @@ from functools import partial
 from typing import Any
 
 import pytest
-from tests.change.cluster import NAME, NAMESPACE, identities, view
+from tests.change.cluster import NAME, NAMESPACE, identities, statefulset, view
 from tests.change.group import NEW, fails, reports
 from tests.change.group import Group as BareGroup
 from tests.diagnose.fixing.test_session import User
@@ -18,7 +18,7 @@ from quorate.diagnose.request import DiagnosisRequest
 from quorate.engine.ownership import managers_of
 from quorate.engine.runner import send
 from quorate.kube.clock import HOUR, MINUTE
-from quorate.kube.objects import with_spec
+from quorate.kube.objects import with_metadata, with_spec
 from quorate.model.storage.claim_usage import DELETE_AFTER
 from quorate.model.target import Target
 
@@ -226,3 +226,19 @@ def test_a_pvc_without_a_pod_is_under_the_lock_of_its_statefulset() -> None:
     group = scaled(2)
     send(rollout.begin(view(group.world), new_template(group), rollout.Plan()), group.writer)
     assert "is in progress" in repair(group, "remove-claim", claim="data-db-2").message
+
+
+def test_a_pvc_that_may_have_the_data_of_a_renamed_statefulset_is_not_removed() -> None:
+    group = scaled(3)
+    client = group.world.client()
+    client.create("statefulsets.apps", with_metadata(statefulset(replicas=1), name="old"))
+    group.world.run_for(HOUR)
+    client.delete("statefulsets.apps", NAMESPACE, "old")
+    client.delete("statefulsets.apps", NAMESPACE, NAME)
+    for name in PODS:
+        client.delete("persistentvolumeclaims", NAMESPACE, f"data-{name}")
+    group.world.run_for(3 * MINUTE)
+    client.create("statefulsets.apps", statefulset(replicas=1))
+    group.world.run_for(3 * MINUTE)
+    assert "its data may be in PVC data-old-0" in repair(group, "remove-claim", claim="data-old-0").message
+    assert "data-old-0" in identities(group.world, "persistentvolumeclaims")

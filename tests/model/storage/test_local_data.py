@@ -3,7 +3,7 @@
 import pytest
 
 from quorate.kube import Obj
-from quorate.model.storage.local_data import volumes_with_data
+from quorate.model.storage.local_data import holds_data, volumes_with_data
 from quorate.model.workload import Workload
 
 POSTGRES = "/var/lib/postgresql/data"
@@ -20,8 +20,9 @@ def pod_with(image: str, claim_path: str | None, name: str, path: str) -> Obj:
 
 def with_data(pod: Obj) -> list[str]:
     workload = Workload({"kind": "StatefulSet", "metadata": {"name": "x"}, "spec": {"template": pod}})
-    holds_data = workload.own.holds_data if workload.own.software.known else None
-    return [volume.name for volume in volumes_with_data(pod, workload.data_directories, holds_data=holds_data)]
+    return [
+        volume.name for volume in volumes_with_data(pod, workload.data_directories, holds_data=holds_data(workload))
+    ]
 
 
 @pytest.mark.parametrize(
@@ -62,6 +63,8 @@ def test_no_data(image: str, claim_path: str | None, name: str, path: str) -> No
         ("cassandra:5", "/var/lib/cassandra/data", "v", "/var/lib/cassandra"),
         ("etcd:v3.6.5", None, "data", "/var/run/etcd"),
         ("web:1", None, "v", "/srv/site"),
+        ("web:1", None, "data", "/var/run/app"),
+        ("web:1", None, "database", "/config"),
         ("web:1", None, "v", "/tmp/uploads"),
         ("web:1", "/data", "v", "/var/lib/orders"),
     ],
@@ -83,4 +86,28 @@ def test_what_an_init_container_copies(command: str, path: str, expected: list[s
     pod = pod_with("web:1", None, "v", path)
     mounts = [{"name": "v", "mountPath": "/to"}]
     pod["spec"]["initContainers"] = [{"name": "init", "command": [command], "volumeMounts": mounts}]
+    assert with_data(pod) == expected
+
+
+@pytest.mark.parametrize(
+    ("flag", "expected"), [("--data-dir=/tmp/db", ["tmp"]), ("--cache-dir=/tmp/db", []), ("--db=/db", [])]
+)
+def test_a_flag_of_unknown_software_names_its_data(flag: str, expected: list[str]) -> None:
+    pod = pod_with("web:1", None, "tmp", "/tmp")
+    pod["spec"]["containers"][0]["args"] = [flag]
+    assert with_data(pod) == expected
+
+
+@pytest.mark.parametrize(
+    ("image", "path", "variable", "role", "expected"),
+    [
+        ("bitnami/mongodb:8", "/bitnami/mongodb", "MONGODB_REPLICA_SET_MODE", "arbiter", []),
+        ("bitnami/kafka:4", "/bitnami/kafka", "KAFKA_CFG_PROCESS_ROLES", "controller", ["v"]),
+    ],
+)
+def test_an_arbiter_has_no_data_but_a_controller_has(
+    image: str, path: str, variable: str, role: str, expected: list[str]
+) -> None:
+    pod = pod_with(image, None, "v", path)
+    pod["spec"]["containers"][0]["env"] = [{"name": variable, "value": role}]
     assert with_data(pod) == expected

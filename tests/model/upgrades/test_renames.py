@@ -2,13 +2,13 @@
 
 import pytest
 
-from quorate.change.claims import reasons_to_keep
 from quorate.checks.registry import check_named
 from quorate.checks.scope import scopes_of
 from quorate.kube import Obj
 from quorate.kube.claims import BIND_COMPLETED, BOUND_BY_CONTROLLER
 from quorate.kube.times import parse_time
 from quorate.model.evidence import Evidence
+from quorate.model.storage.claim_deletion import reasons_to_keep
 from quorate.model.storage.claim_usage import DELETE_AFTER, claims_of
 from quorate.model.upgrades.renames import renames_among
 

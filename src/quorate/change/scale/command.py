@@ -20,6 +20,9 @@ from quorate.kube.objects import field_at, name_of, with_spec
 from quorate.kube.stateful_sets import ordinals, pod_name, template_names
 from quorate.model.application import Application
 from quorate.model.command import kubectl, quorate
+from quorate.model.evidence import Evidence, collect
+from quorate.model.fix import scale
+from quorate.model.gate import gate
 from quorate.model.redaction import sanitize
 from quorate.model.replication import majority
 from quorate.model.status.calls import rendered_for, status_section
@@ -103,21 +106,31 @@ def _check_software(application: Application, view: SetView, wanted: steps.Chang
     if status_section(software).scaling is not None and software.leadership != "separate":
         return
     size = wanted.next_size if software.members.remove_first else wanted.replicas
-    scale = kubectl("scale", label, n=view.namespace).followed_by(f"--replicas={size}")
+    command = _scale_by_hand(application, view, size)
     if not software.known:
         what = (
             f"the software of {label} is unknown, and so is whether its members vote, or each have a part of the data"
         )
-        raise RefusedError(what, f"If its manual allows it: {scale}")
+        raise RefusedError(what, f"If its manual allows it: {command}")
     if wanted.grows:
-        raise RefusedError(f"quorate cannot add a member to {software.name}", f"If its manual allows it: {scale}")
+        raise RefusedError(f"quorate cannot add a member to {software.name}", f"If its manual allows it: {command}")
     lines = [f"quorate cannot remove a member from {software.name}"]
     if application.are_separate_servers or application.rules.replication_factor or application.rules.shards:
         lines.append("Each member has only a part of the data, so scaling down may lose some.")
     if software.members.remove_first:
         last = pod_name(view.name, max(view.members))
-        raise RefusedError(*lines, f"For {last}, first {software.members.remove_first}. Then: {scale}")
-    raise RefusedError(*lines, f"If its manual allows it: {scale}")
+        raise RefusedError(*lines, f"For {last}, first {software.members.remove_first}. Then: {command}")
+    raise RefusedError(*lines, f"If its manual allows it: {command}")
+
+
+def _scale_by_hand(application: Application, view: SetView, size: int) -> str:
+    """Return the command that sets the replicas; if the gate refuses that, what has to come first."""
+    workloads = application.workloads
+    objects = [*(workload.obj for workload in workloads), *(pod for workload in workloads for pod in workload.pods)]
+    decision = gate(Evidence(collect(objects), view.now), [scale(view.ref, size)])
+    if decision:
+        return str(kubectl("scale", view.ref.argument, n=view.namespace).followed_by(f"--replicas={size}"))
+    return ". ".join(filter(None, (f"scale it yourself, but not now: {decision.reason}", decision.remediation)))
 
 
 def _check_group(change: LiveChange, pending: steps.MemberChange) -> None:

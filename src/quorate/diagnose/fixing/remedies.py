@@ -25,7 +25,7 @@ from quorate.diagnose.rollouts import (
 )
 from quorate.diagnose.workload import REVISION_RESOURCES, Revision
 from quorate.kube import Obj, go_yaml
-from quorate.kube.claims import annotation, reclaim_policy, requested_storage, storage_class_name, volume_name
+from quorate.kube.claims import reclaim_policy, requested_storage, storage_class_name, volume_name
 from quorate.kube.objects import (
     containers_in,
     controller_of,
@@ -44,12 +44,15 @@ from quorate.kube.quantity import add, compare, parse
 from quorate.kube.quota import usage
 from quorate.kube.stateful_sets import claim_templates, ordinals
 from quorate.model.command import quorate
+from quorate.model.discovery import application_of
 from quorate.model.evidence import ListRequest
 from quorate.model.external_owners import managed_fields_of
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch, Remedy, Wait, cordon, pod_template_path, scale
+from quorate.model.gate import needs_answers
 from quorate.model.pod_state import PodState
 from quorate.model.status.unfinished import recorded_in
-from quorate.model.storage.claim_usage import DELETE_AFTER, claims_of
+from quorate.model.storage.claim_deletion import reasons_to_keep
+from quorate.model.storage.claim_usage import claims_of
 from quorate.model.wording import plural, verb
 
 
@@ -296,6 +299,10 @@ def _scale(case: Case, context: RemedyContext) -> Plan:
             risks.append("the PVCs of the deleted pods remain, and still cost money")
     if to > case.desired:
         risks.append("the new pods need node capacity and quota")
+    application = application_of(case.evidence, case.obj)
+    if to > case.desired > 0 and application and needs_answers(application):
+        resize = quorate("resize", case.resource, n=case.namespace, replicas=str(to))
+        risks.append(f"a pod that has never been a member may not join by itself. To add members, use: {resize}")
     summary = f"scale {case.resource} from {case.desired} to {to}"
     return Plan.of(summary, scale(case.ref, to), case.obj, *risks)
 
@@ -692,26 +699,16 @@ def _remove_claim(case: Case, context: RemedyContext) -> Plan:
             raise RemedyError(f"{resource} could not be read, so PVC {name} may be in use")
     if user := next(_users(case, claim), ""):
         raise RemedyError(f"PVC {name} is in use: {user}")
-    _check_unneeded(case, name)
+    use = next(one for one in claims_of(case.evidence, case.namespace) if name_of(one.obj) == name)
+    if reason := next(reasons_to_keep(use, case.evidence), None):
+        raise RemedyError(reason)
     volume = case.evidence.get(VOLUMES, "", volume_name(claim))
     risk = "its volume is kept (Retain), released and not bound to a PVC"
     if reclaim_policy(volume or {"spec": {}}) != "Retain":
         risk = f"its volume {volume_name(claim) or '(none)'} is deleted with it: the data is permanently lost"
+        risk += f". To keep a snapshot, use: {quorate('claims', 'delete', name, n=case.namespace)}"
     plan = Plan.of(f"delete PVC {name}", Delete(ObjectRef.of(claim)), claim, risk, irreversible="the PVC is deleted")
     return replace(plan, facts=_holds(claim, volume), needs_yes=True)
-
-
-def _check_unneeded(case: Case, name: str) -> None:
-    """Raise RemedyError if a PVC that nothing mounts is still needed, or the user wants it kept."""
-    claim = next(one for one in claims_of(case.evidence, case.namespace) if name_of(one.obj) == name)
-    if claim.users:
-        raise RemedyError(f"PVC {name} is in use by {claim.users[0]}")
-    if claim.idle == "stopped":
-        raise RemedyError(f"{claim.owner} is stopped, and needs PVC {name} when it runs again")
-    is_due = claim.delete_after is not None and claim.delete_after <= case.now
-    if annotation(claim.obj, DELETE_AFTER) and not is_due:
-        unmark = quorate("claims", "unmark", name, n=case.namespace)
-        raise RemedyError(f"PVC {name} is marked to be kept; to delete it now, first run: {unmark}")
 
 
 def _holds(claim: Obj, volume: Obj | None) -> tuple[str, ...]:

@@ -7,7 +7,7 @@ from quorate.diagnose.fixing.plan import CONDITION_TEXTS, Plan, PlanStep, StepRe
 from quorate.engine.group_view import READ, GroupReader, GroupView
 from quorate.engine.restarts import Restarts, can_switch_over
 from quorate.engine.runner import CONFLICT, TEMPORARY, Event, Show, run_steps
-from quorate.engine.steps import Do, Done, Stop, SwitchOver, Wait
+from quorate.engine.steps import Act, Do, Done, Stop, SwitchOver, Wait
 from quorate.engine.view import SetView
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, is_healthy
@@ -43,7 +43,7 @@ class Clearance:
 
     blocker: str | None = None
     note: str | None = None
-    first: SwitchOver | Wait | Stop | None = None
+    first: SwitchOver | Act | Wait | Stop | None = None
     switches_over: bool = False
 
 
@@ -132,7 +132,7 @@ class FixSteps:
         new = self._writer.send(action, uid_of(old), "", dry_run=True)
         return StepResult(step, "would", diff(old, new if isinstance(action, Patch) else None))
 
-    def _decide(self, _: None) -> Do | Wait | SwitchOver | Stop | Done:
+    def _decide(self, _: None) -> Do | Wait | SwitchOver | Act | Stop | Done:
         if reaction := self._after_error:
             self._after_error = None
             return reaction
@@ -146,7 +146,7 @@ class FixSteps:
         self._done += 1
         self._is_unanswered = False
 
-    def _next(self, step: PlanStep) -> Do | Wait | SwitchOver | Stop | None:
+    def _next(self, step: PlanStep) -> Do | Wait | SwitchOver | Act | Stop | None:
         """Return what this step needs now; None if it is complete."""
         action = step.action
         obj = self._writer.read(action.ref)
@@ -217,7 +217,7 @@ class FixSteps:
 
     def _before_restart(
         self, ref: ObjectRef, application: Application, group: GroupView
-    ) -> SwitchOver | Wait | Stop | None:
+    ) -> SwitchOver | Act | Wait | Stop | None:
         if ref.kind != "Pod" or not (group.status and has_answers(group.status)):
             return None
         pending = [step.action.ref.name for step in self._plan.steps[self._done :]]

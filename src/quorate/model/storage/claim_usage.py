@@ -43,7 +43,7 @@ NEEDS = ("", "stopped", "scaled down", "finished")
 class Claim:
     """A PersistentVolumeClaim and its use.
 
-    users     the pods that use it, or the workload whose next pod will: "Pod/db-0", "CronJob/report"
+    users     the pods and unfinished clones that use it, or the workload whose next pod will: "Pod/db-0", "CronJob/report"
     owner     the workload that it belongs to, or did: "StatefulSet/db"; "" if that is not known
     member    the StatefulSet pod that it belongs to: "db-2"; "" for other PVCs
     idle      why the owner does not use it: "scaled down", "stopped", "set deleted", ...; "" if it does
@@ -97,6 +97,12 @@ def claims_of(seen: Evidence, only: str | None = None) -> list[Claim]:
     for pod in seen.list(PODS, only):
         for name in () if is_finished(pod) else claim_names(pod):
             pods.setdefault((key_of(pod)[0], name), []).append(label_of(pod))
+    for clone in (obj for obj in seen.list(CLAIMS, only) if not is_fully_bound(obj)):
+        source = field_at(clone, "spec", "dataSource")
+        if (
+            source.get("kind") == "PersistentVolumeClaim"
+        ):  # Until a pod needs the clone, no finalizer protects its source.
+            pods.setdefault((key_of(clone)[0], source.get("name", "")), []).append(label_of(clone))
     workloads: dict[Key, list[Obj]] = {}
     for workload in (w for resource in WORKLOADS for w in seen.list(resource, only)):
         for name in claim_names(_pod_of(workload)):

@@ -12,6 +12,7 @@ from quorate.kube.objects import spec_of
 from quorate.kube.pod import sidecars_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.storage.directories import MOUNTED, DataDirectory, Mount, is_within, keeps_data, mounts_of
+from quorate.model.workload import Workload
 
 RUNTIME_FOLDERS = ("/dev", "/etc", "/run", "/var/cache", "/var/log", "/var/run", "/var/lib/istio")
 """Folders without data by the Filesystem Hierarchy Standard, and that of a sidecar which is injected into every pod."""
@@ -25,6 +26,7 @@ DATA_WORD = lazy_regex(
     r"(?:commit|bin|data|txn?|x|op|redo)logs?|(?:upload|backup|snapshot|queue|spool|ledger|transaction)s?"
 )
 LOG_WORD = lazy_regex(r"logs?(?:dir)?")
+PATH_FLAG = lazy_regex(r"(?<!\S)-([\w.-]+)[= ](/\S*)")
 COPY_COMMAND = lazy_regex(r"\b(?:cp|envsubst|git clone)\b")
 
 
@@ -37,11 +39,19 @@ class LocalVolume:
     path: str
 
 
+def holds_data(workload: Workload) -> bool | None:
+    """Whether the pods of a workload keep data, unlike a cache or an arbiter; None if its software is not known."""
+    software = workload.own.software
+    if not software.known:
+        return None
+    return workload.own.holds_data and not (software.members.arbiter_is_stateless and workload.is_arbiter)
+
+
 def volumes_with_data(pod: Obj, directories: Sequence[DataDirectory], *, holds_data: bool | None) -> list[LocalVolume]:
     """Return the emptyDir and generic ephemeral volumes of a pod that may hold data.
 
     directories   the data directories of the pod's software
-    holds_data    whether that software keeps data, unlike a cache or an arbiter; None if the software is not known
+    holds_data    see the function of that name
     """
     spec = spec_of(pod)
     storage = _PodStorage(spec, directories, holds_data)
@@ -61,9 +71,12 @@ class _PodStorage:
     holds_data: bool | None
 
     def may_hold_data(self, container: str, mount: Mount) -> bool:
-        if any(found.mount.volume == mount.volume and found.why != MOUNTED for found in self.directories):
-            return self.holds_data is not False
+        located = [found for found in self.directories if found.mount.volume == mount.volume and found.why != MOUNTED]
+        if located:  # Charts mount parts of one volume at many paths.
+            return self.holds_data is not False and any(found.mount.path == mount.path for found in located)
         if self._has_unlocated_data and self._names_data(mount.volume):
+            return True
+        if self.holds_data is None and (DATA_WORD.fullmatch(mount.volume) or self._has_data_flag(container, mount)):
             return True
         if any(is_within(mount.path, folder) for folder in RUNTIME_FOLDERS):
             return False
@@ -77,6 +90,12 @@ class _PodStorage:
         if is_within(mount.path, "/var/lib"):
             return True
         return not self._is_filled_at_start(mount.volume)
+
+    def _has_data_flag(self, container: str, mount: Mount) -> bool:
+        """Whether a flag such as --data-dir names a path on the mount."""
+        own = (one for one in self.spec.get("containers") or () if one["name"] == container)
+        flags = (flag for one in own for flag in PATH_FLAG.findall(_command_of(one)))
+        return any(self._names_data(name) and is_within(path, mount.path) for name, path in flags)
 
     def _names_of(self, mount: Mount) -> list[str]:
         """Return the names that tell what a mount is for, the most telling one first."""
@@ -108,8 +127,11 @@ class _PodStorage:
     def _is_filled_at_start(self, volume: str) -> bool:
         """Whether an init container copies files into the volume, as it will for the next pod."""
         for container in self.spec.get("initContainers") or ():
-            command = " ".join((*(container.get("command") or ()), *(container.get("args") or ())))
             is_mounted = any(mount.get("name") == volume for mount in container.get("volumeMounts") or ())
-            if is_mounted and COPY_COMMAND.search(command):
+            if is_mounted and COPY_COMMAND.search(_command_of(container)):
                 return True
         return False
+
+
+def _command_of(container: Obj) -> str:
+    return " ".join((*(container.get("command") or ()), *(container.get("args") or ())))

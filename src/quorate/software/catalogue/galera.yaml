@@ -30,6 +30,7 @@ failover:
 members:
   groups-by: wsrep[-_]cluster[-_]name\s*=\s*["']?([\w-]+)|^MARIADB_GALERA_CLUSTER_NAME=([\w-]+)|\bgarbd\b.*\s(?:--group|-g)[= ]([\w-]+)
   arbiter-if: (?:^|[\s/])garbd\s+-|^[\w-]*garb[d\d-]*$
+  arbiter-is-stateless: true
   any-name: true
   start-takes: 1.5
   join-pauses: 1.5 # the median of 0.5 to 2.5

@@ -29,6 +29,7 @@ members:
   removes-itself-if: 'rs\.remove'
   groups-by: (?:--replSet|replSetName|^MONGODB_REPLICA_SET_NAME)[=:"' ]+([\w-]+)
   arbiter-if: ^MONGODB_REPLICA_SET_MODE=arbiter|^[\w-]*arbiter[\w-]*$
+  arbiter-is-stateless: true
   grows: true
   start-takes: 2
   stop-takes: 15 # the quiesce period

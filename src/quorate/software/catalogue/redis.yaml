@@ -252,6 +252,8 @@ status:
     promotable: ${me != null || f.?slave_priority.orValue('') != '0'}
     votes: ${size(watches) > 0 || me != null}
     can-lose: "${size(margins) == 0 ? optional.none() : optional.of(margins.min())}"
+    known-voters: "${size(watches) != 1 ? optional.none() : s[?'num-other-sentinels'].optMap(number, int(number) + 1)}"
+    usable-voters: ${sentinel.text.find(r'(?m)^(?:OK|NOQUORUM) \d+ usable').find(r'\d+')}
     symptoms:
       syncing: "${!loading ? '' : f.loading == '1' ? 'it is loading its data' : 'it is receiving a full copy'}"
       quota-full: "${leads && full ? 'OOM: it has reached maxmemory, ' + f.maxmemory_human + ', and can evict nothing' : ''}"
