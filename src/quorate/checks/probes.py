@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from quorate.checks.check import check
+from quorate.checks.listeners import listener_doubt
 from quorate.checks.misconfigurations import PUBLISH, is_headless
 from quorate.checks.network.names import discovery_in_use, member_name_in_use
 from quorate.checks.resources import PODS
@@ -41,7 +42,7 @@ from quorate.model.wording import join_words, plural, short_duration
 from quorate.model.workload import SETTINGS, Workload, is_rehearsed, title_of
 from quorate.simulator.nodes.simulated import lifecycle
 from quorate.software.configuration import configuration_of, has_pattern, image_name
-from quorate.software.entry import ProbeScope, Readiness, catalogue
+from quorate.software.entry import Listener, ProbeScope, Readiness, catalogue
 from quorate.software.servers import by_name, watcher_names
 
 # A readiness probe for a server that has none.
@@ -93,6 +94,8 @@ def services_to_publish(workload: Workload, application: Application) -> list[Ob
 
 def probe_hazard(workload: Workload, application: Application) -> str | None:
     """Return how the probe of `add_readiness_probe` could keep members from starting; None if it can be written."""
+    if doubt := connection_doubt(workload, application):
+        return doubt
     if application.is_single:
         return None
     software = application.software
@@ -105,6 +108,29 @@ def probe_hazard(workload: Workload, application: Application) -> str | None:
     if service and workload.governing_service is None and (needs_peers or _needs_membership(workload, application)):
         return f"Service {service} was not read: without publishNotReadyAddresses on it, a new member gets no DNS name and never joins"
     return None
+
+
+def connection_doubt(workload: Workload, application: Application) -> str | None:
+    """Return why the usual probe, or a script that connects like it, may not reach the server; else None."""
+    known = _known_probe(workload, application)
+    listener = known and _listener_of(known)
+    if not known or not listener or _port_of(known) not in (None, listener.port):
+        return None
+    doubt = listener_doubt(workload, listener)
+    return doubt and f"the usual probe ({_described(known)}) expects port {listener.port} without TLS, but {doubt}"
+
+
+def _listener_of(readiness: Readiness) -> Listener | None:
+    """The probe of a watcher is in no entry: its image is the watcher's name."""
+    entry = next((entry for entry in catalogue().values() if readiness in entry.health.readiness), None)
+    return (entry or by_name()[readiness.image]).health.listener
+
+
+def _described(readiness: Readiness) -> str:
+    if command := field_at(readiness.probe, "exec").get("command"):
+        return " ".join(command).removeprefix("sh -c ")
+    path = field_at(readiness.probe, "httpGet").get("path")
+    return f"httpGet {path}" if path else "tcpSocket"
 
 
 def first_start_note(workload: Workload, application: Application) -> str | None:
@@ -139,15 +165,22 @@ def with_warning(text: str, what: str, is_tried: bool = False) -> str:
 
 def _service_port(workload: Workload) -> Obj | None:
     """A TCP probe of the target port of one of its Services."""
-    port = next((port for service in workload.services for port in service["spec"].get("ports") or ()), None)
+    port = next((port for service in workload.services for port in _tcp_ports(service["spec"])), None)
     return port and {"tcpSocket": {"port": port.get("targetPort") or port["port"]}}
+
+
+def _tcp_ports(spec: Obj) -> list[Obj]:
+    """Return the ports of a container or a Service to which a probe can connect."""
+    return [port for port in spec.get("ports") or () if port.get("protocol") in (None, "TCP")]
 
 
 def _known_probe(workload: Workload, application: Application) -> Readiness | None:
     """The health check of the server, if the catalogue has one that fits."""
     container = main_container(workload.obj)
     image, ports = container.get("image", "").lower(), container.get("ports") or ()
-    for watcher in (name for name in watcher_names() if name in image or name in container.get("name", "")):
+    # A watcher may run on the image of the server that it watches.
+    names = " ".join((image, container.get("name", ""), *workload.own.software.server.names))
+    for watcher in (name for name in watcher_names() if name in names):
         port = ports[0]["containerPort"] if ports else by_name()[watcher].server.port
         return Readiness(image=watcher, probe={"tcpSocket": {"port": port}})
     declared = [port.get(key) for port in ports for key in ("name", "containerPort")]
@@ -168,7 +201,7 @@ def _known_probes() -> list[Readiness]:
 
 def _open_port(container: Obj) -> Obj | None:
     """A TCP probe of its client port, or of its first one."""
-    if not (ports := container.get("ports")):
+    if not (ports := _tcp_ports(container)):
         return None
     for_clients = [_port_of(one) for one in _known_probes() if one.if_declared]
     port = next((p for p in ports if p["containerPort"] in for_clients), ports[0])
@@ -364,7 +397,8 @@ def readiness_probe_missing(scope: Scope) -> Iterator[Finding]:
             continue
         workload, container = lacking[0], main_container(lacking[0].obj)
         names = join_words(w.name for w in lacking)
-        changes = tuple(filter(None, proposed)) if all(proposed) else ()
+        is_doubtful = any(connection_doubt(w, application) for w in lacking)
+        changes = tuple(filter(None, proposed)) if all(proposed) and not is_doubtful else ()
         any_probes = tuple(
             edit_container(w.obj, main_container(w.obj)["name"], {"readinessProbe": ANY_PROBE}) for w in lacking
         )
@@ -400,6 +434,8 @@ def _readiness_fix(lacking: Sequence[AuditedWorkload], probes: tuple[Edit, ...])
     is_tried = not probes or all(is_probe_tried(w, first.application) for w in lacking)
     fix = Fix(title, probes and probes + published, risk=with_warning(restart_caveat(first), "probe", is_tried))
     for workload in lacking:
+        if doubt := connection_doubt(workload, first.application):
+            return Fix(title, risk=f"{doubt}: adapt it, or no pod becomes ready. Also, {restart_caveat(first)}")
         if hazard := probe_hazard(workload, first.application):
             return replace(fix, risk=f"{hazard}. Also, {fix.risk}", written="never")
     if note := first_start_note(first, first.application):

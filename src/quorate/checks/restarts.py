@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from quorate.checks.check import check
 from quorate.checks.network.dns_cache import cache_of, wait_for_dns
-from quorate.checks.probes import with_warning
+from quorate.checks.probes import connection_doubt, with_warning
 from quorate.checks.rollouts import container_field, restart_caveat
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import Comparison, Trial, drill_runner, last_member, restarts
@@ -47,6 +47,8 @@ def add_switchover(workload: Workload, application: Application) -> Fix | None:
     if not application.has_failover or has_hook or not hook.script or application.recognised.found(hook.unless):
         return None
     if workload.kind != "StatefulSet" or all(m.arbiter for m in application.members if m.workload is workload):
+        return None
+    if connection_doubt(workload, application):
         return None
     pre_stop = {"exec": {"command": ["timeout", str(HOOK_SECONDS), "sh", "-c", hook.script]}}
     edits = [edit_container(workload.obj, container["name"], {"lifecycle": {"preStop": pre_stop}})]
@@ -103,6 +105,8 @@ def add_guard(workload: Workload, application: Application) -> Fix | None:
     if not guard.script or recognised.has_guard or recognised.found(guard.unless):
         return None
     if data is None or service is None or workload.replicas < 2 or not application.has_data_in(workload):
+        return None
+    if connection_doubt(workload, application):
         return None
     hosts = [f"{workload.pod_name(ordinal)}.{name_of(service)}" for ordinal in workload.ordinals]
     waiting = {

@@ -271,7 +271,7 @@ def _command(container: Obj) -> str:
 def _container_texts(container: Obj) -> Iterator[Text]:
     name = container.get("name", "")
     if command := _command(container):
-        written = dict.fromkeys((command, _with_values(command, container)))
+        written = dict.fromkeys((command, with_values(command, container)))
         yield from (Text(f"the command of container {name}", setting_lines(text)) for text in written)
     if hook := _strings((container.get("lifecycle") or {}).get("postStart")):
         yield Text(f"the postStart hook of container {name}", setting_lines(hook))
@@ -279,7 +279,7 @@ def _container_texts(container: Obj) -> Iterator[Text]:
         yield Text(f"{variable.get('name')} of container {name}", f"{variable.get('name')}={variable.get('value', '')}")
 
 
-def _with_values(command: str, container: Obj) -> str:
+def with_values(command: str, container: Obj) -> str:
     """Replace $(NAME), ${NAME} and $NAME by the values that stand in the container, except for passwords."""
     values = {v.get("name"): str(v["value"]) for v in container.get("env") or () if v.get("value")}
     return re.sub(

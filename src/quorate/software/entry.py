@@ -526,11 +526,29 @@ class Readiness(Section):
     """The name of stored results of all drills on a real cluster whose manifest has it. Without them the fix warns."""
 
 
+class Listener(Section):
+    """Where the probes and scripts of fixes connect. They are not written if the manifests give reason to doubt it."""
+
+    port: Port
+    """The port that they use."""
+    port_settings: tuple[Capture, ...] = ()
+    """The group of each is the value of a setting for the port. Every such value must contain `port`."""
+    other_port_if: Pattern = ""
+    """Settings that change the default of the port."""
+    other_ports: tuple[Port, ...] = ()
+    """The server's further ports. A container that declares any other one must declare `port`, too, or set it."""
+    tls_if: Pattern = ""
+    """Settings with which it refuses them without TLS."""
+    other_address_if: Pattern = ""
+    """Settings with which it may not listen on the address or the socket that they use."""
+
+
 class Health(Section):
     """The health checks of a member."""
 
     probes: tuple[Probe, ...] = ()
     readiness: tuple[Readiness, ...] = ()
+    listener: Listener | None = None
     group_probes: tuple[GroupProbe, ...] = ()
     fails_in_recovery: Pattern = ""
     """In the command or path of a probe, or in `port 5432`, if it fails while the server replays its log after a crash."""
@@ -716,7 +734,10 @@ def _patterns(section: Any) -> Iterator[str]:
     if isinstance(section, Struct):
         for name, hint in get_type_hints(type(section), include_extras=True).items():
             value = getattr(section, name)
-            yield from filter(None, [value]) if hint in (Pattern, Capture) else _patterns(value)
+            if hint == tuple[Capture, ...]:
+                yield from value
+            else:
+                yield from filter(None, [value]) if hint in (Pattern, Capture) else _patterns(value)
     elif isinstance(section, tuple | dict):
         for part in section.values() if isinstance(section, dict) else section:
             yield from _patterns(part)

@@ -56,6 +56,11 @@ health:
   probes:
   - read: nodetool|status
     checks: member
+  listener:
+    port: 9042
+    port-settings:
+    - (?:native_transport_port|CQL_PORT_NUMBER)[=:] *(\S+)
+    other-ports: [7000, 7001, 7199]
   readiness:
   - image: cassandra
     probe: {tcpSocket: {port: 9042}}

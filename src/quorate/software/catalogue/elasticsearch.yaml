@@ -65,6 +65,11 @@ health:
   group-probes:
   - read: _cluster/health(?!\S*local=true).*(?:green|yellow)
     instead: /_cluster/health?local=true
+  listener:
+    port: 9200
+    port-settings:
+    - (?:\bhttp\.port|^ELASTICSEARCH_(?:HTTP_)?PORT_NUMBER|^ES_SETTING_HTTP_PORT)[=:] *(\S+)
+    other-ports: [9300]
   readiness:
   - image: elasticsearch
     probe: {tcpSocket: {port: 9200}}

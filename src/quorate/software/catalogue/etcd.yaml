@@ -53,21 +53,28 @@ health:
   group-probes:
   - read: endpoint (?:health|status).*--cluster
     instead: etcdctl endpoint health without --cluster
+  listener:
+    port: 2379
+    port-settings:
+    - listen.client.urls["']?[=:\s]+(\S+)
+    other-ports: [2380, 2381]
   readiness:
   # /readyz came with version 3.5.11. The port for metrics needs no TLS.
   - image: &old etcd.*:v?(?:[0-2]\.\d+\.\d|3\.[0-4]\.\d|3\.5\.(?:\d|10)(?!\d))
     probe: {httpGet: {path: /health, port: metrics}}
     tried: etcd-old
     needs-group: true
+    unless: &metrics-tls listen.metrics.urls[=:\s"']+https
   - image: *old
     probe: {httpGet: {path: /health, port: 2379}}
     tried: etcd-old
     needs-group: true
-    unless: &tls --cert-file|^ETCD_CERT_FILE=|client-urls[= "]+https:|CLIENT_URLS=https(?=:)
+    unless: &tls --cert-file|^ETCD_CERT_FILE=|client-urls[=:\s"']+https:|CLIENT_URLS=https(?=:)
   - image: etcd
     probe: {httpGet: {path: /readyz, port: metrics}}
     tried: example-etcd
     needs-group: true
+    unless: *metrics-tls
   - image: etcd
     probe: {httpGet: {path: /readyz, port: 2379}}
     tried: example-etcd

@@ -99,6 +99,11 @@ health:
   ready-as-replica: true
   group-probes:
   - read: under-replicated-partitions
+  listener:
+    port: 9092
+    port-settings:
+    - (?:^[ \t]*|^KAFKA_(?:CFG_)?|--override )listeners *= *(\S+)
+    other-ports: [9093]
   readiness:
   - image: kafka
     probe: {tcpSocket: {port: 9092}}

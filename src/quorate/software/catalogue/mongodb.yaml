@@ -74,6 +74,14 @@ health:
   - read: mongo
     checks: process
   ready-as-replica: true
+  listener:
+    port: 27017
+    port-settings:
+    - (?:^[ \t]*|--|[{,] *)port["']?[=:\s]+(\S+)
+    - ^MONGODB_PORT_NUMBER=(.*)
+    other-port-if: --(?:shard|config)svr\b|\b(?:clusterRole\W+(?:shard|config)svr|(?:shard|config)svr *= *true)
+    tls-if: \brequire(?:TLS|SSL)\b|--(?:tls|ssl)OnNormalPorts
+    other-address-if: \bbind_?ip["']?[=:\s]+(?!\S*(?:0\.0\.0\.0|127\.0\.0\.1|localhost|\*))[^=:\s]
   readiness:
   # mongosh came with version 5. Both shells start too slowly for the default timeout of 1 s.
   # On a node without idle CPU mongosh took more than 10 s, too.

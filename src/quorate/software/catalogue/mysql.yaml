@@ -68,6 +68,14 @@ health:
   # InnoDB recovers before the server listens.
   fails-in-recovery: '^port |\b(?:mysql|mariadb)|healthcheck\.sh'
   ready-as-replica: true
+  listener:
+    port: 3306
+    port-settings:
+    - (?:^[ \t]*|--)port[= ]+(\S+)
+    - ^(?:MYSQL|MARIADB)_(?:TCP_PORT|PORT_NUMBER)=(.*)
+    - (?:^|\bmysqld\b.* )(?-i:-P) *(\d+)
+    other-ports: [33060, 33061, 4444, 4567, 4568]
+    other-address-if: (?:^[ \t]*|--|^MYSQL_)bind.address[= ]+(?!\S*(?:0\.0\.0\.0|127\.0\.0\.1|localhost|\*|::))[^=\s]
   readiness:
   - image: mysql
     probe: {exec: {command: [mysqladmin, ping, -h, "127.0.0.1"]}}

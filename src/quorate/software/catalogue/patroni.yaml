@@ -57,6 +57,14 @@ health:
   - read: /(?:readiness|health|replica|liveness)
     checks: member
   ready-as-replica: true
+  listener:
+    port: 8008
+    port-settings:
+    - ^(?:PATRONI_RESTAPI_LISTEN|APIPORT)=(.*)
+    - \brestapi:(?:.*\n){0,8}?.*?\blisten:[ ]*(\S+)
+    other-ports: [5432]
+    tls-if: ^(?:PATRONI_RESTAPI_CERTFILE|SSL_RESTAPI_CERTIFICATE(?:_FILE)?)=|^( *)restapi:(?:.*\n\1 )*.*\bcertfile\b
+    other-address-if: (?:127\.0\.0\.1|localhost):8008["']?$
   readiness:
   - image: patroni|spilo
     probe: {httpGet: {path: /readiness, port: 8008}}

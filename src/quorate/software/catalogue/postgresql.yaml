@@ -81,6 +81,14 @@ health:
   ready-as-replica: true
   # The port is open meanwhile, and pg_isready exits with 1.
   fails-in-recovery: pg_isready(?!.*(?:\|\| *(?:true|test|\[)|\$\?))|psql
+  listener:
+    port: 5432
+    port-settings:
+    - (?:^[ \t]*|--|-c *["']?)port[= ]+(\S+)
+    - ^(?:PGPORT|POSTGRES(?:QL)?_PORT_NUMBER)=(.*)
+    - (?:^|\b(?:postgres|postmaster|pg_ctl) (?:[^\n;&|]*[ "'])?|^-[^\n;&|]* )(?-i:-p) *([\d$]\S*)
+    other-ports: [8008]
+    other-address-if: unix_socket_directories[= ]+(?![^\n]*/run/postgresql)[^=\s]
   readiness:
   - image: postgres
     probe: {exec: {command: [pg_isready, -U, postgres]}}

@@ -81,6 +81,11 @@ health:
   group-probes:
   - read: check_alarms|health/checks/alarms|quorum.critical
     instead: rabbitmq-diagnostics check_running
+  listener:
+    port: 5672
+    port-settings:
+    - (?:^[ \t]*listeners\.tcp(?:\.default)?|^RABBITMQ_NODE_PORT(?:_NUMBER)?) *= *(\S+)
+    other-ports: [4369, 15672, 15692, 25672]
   readiness:
   - image: rabbitmq
     probe: {tcpSocket: {port: 5672}}

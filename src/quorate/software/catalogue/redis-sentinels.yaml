@@ -16,6 +16,12 @@ members:
   start-takes: 0.5
 storage:
   holds-data: false
+health:
+  listener:
+    port: 26379
+    port-settings:
+    - (?:^[ \t]*|--)port["']?[ \t]+["']?(\S+)
+    - ^\w*SENTINEL_PORT(?:_NUMBER)?=(.*)
 source: general knowledge
 status:
   like: redis

@@ -54,6 +54,14 @@ health:
   - read: ping
     checks: process
   ready-as-replica: true
+  listener:
+    port: 6379
+    port-settings:
+    - (?:^[ \t]*|--)port["']?[ \t]+["']?(?!26379\b)(\S+)
+    - ^(?:REDIS|VALKEY)_PORT(?:_NUMBER)?=(.*)
+    other-ports: [16379]
+    tls-if: ^(?:REDIS|VALKEY)_TLS_ENABLED=(?:yes|true)|\btls-port["']?\s+["']?6379\b
+    other-address-if: (?:^[ \t]*|--)bind["']?[ \t]+(?!.*(?:0\.0\.0\.0|127\.0\.0\.1|localhost|\*))\S
   readiness:
   # redis-cli ends with 0 also while Redis still loads its data. With a password it says NOAUTH.
   - image: redis

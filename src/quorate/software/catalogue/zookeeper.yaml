@@ -59,6 +59,13 @@ health:
   - read: \b(?:srvr|stat|mntr)\b|zkServer\.sh status
     checks: group
   ready-as-replica: true
+  listener:
+    port: 2181
+    port-settings:
+    - (?:\bclientPort|^ZOO_PORT(?:_NUMBER)?|^ZOOKEEPER_CLIENT_PORT|--client_port) *= *(\S+)
+    - :\d+:\d+(?::\w+)?;((?:[\w.-]+:)?\d+)
+    other-port-if: \bsecureClientPort *=|^ZOOKEEPER_SECURE_CLIENT_PORT=
+    other-ports: [2888, 3888, 7000, 8080]
   readiness:
   - image: zookeeper
     probe: {exec: {command: [sh, -c, "echo srvr | nc -w 2 127.0.0.1 2181 | grep -q Mode"]}}
