@@ -110,6 +110,41 @@ https://example.com/ping?key=MARK
 <property name="password" value="MARK"/>
 {"name":"REDISCLI_AUTH","value":"MARK"}
 {"name":"Authorization","value":"Basic MARK"}
+user app on ~* &* +@all >MARK >MARK
+user app off >MARK
+user app >MARK on
+redis-server --user app on >MARK
+["redis-server", "--user", "app", "on", ">MARK"]
+tls-key-file-pass MARK
+tls-client-key-file-pass "MARK"
+<password replace="replace">MARK</password>
+<password><![CDATA[a<MARK]]></password>
+<password_sha256_hex>MARK</password_sha256_hex>
+<secret_access_key>MARK</secret_access_key>
+<name>javax.jdo.option.ConnectionPassword</name><value>MARK</value>
+db.auth("admin","MARK")
+db.changeUserPassword('shop', 'MARK')
+[{rabbit,[{default_pass, <<"MARK">>}]}].
+tcp-check send AUTH\ MARK\r\n
+tcp-check send AUTH\ default\ MARK\r\n
+tcp-check send "AUTH MARK\r\n"
+stats auth admin:MARK
+curl -ku admin:MARK https://es:9200
+["curl", "-u", "admin:MARK"]
+etcdctl user add root:MARK
+mc alias set s3 http://minio:9000 admin MARK
+mc admin user add s3 shop MARK
+vault operator unseal -tls-skip-verify MARK
+echo MARK | docker login -u a --password-stdin
+printf '%s' "MARK" | helm registry login r --password-stdin
+CREATE ROLE shop PASSWORD $$MARK$$;
+PASSWORD_POSTGRES=MARK
+repo1-azure-key=MARK
+jetstream { store_dir: /data, key: "MARK" }
+{"encrypt":"MARK"}
+consul agent -encrypt=MARK
+{"acl":{"tokens":{"initial_management":"MARK","agent":"MARK"}}}
+tokens { agent = "MARK" }
 """.strip().splitlines()
 
 HARMLESS = r"""
@@ -154,6 +189,27 @@ dial tcp auth:8080: connect: connection refused
 auth: 0/3 ready
 kubectl exec mongo-0 -- mkdir -p /data/db
 wrong password for user shop: permission denied
+password_encryption = scram-sha-256
+PASSWORD_ENCRYPTION=md5
+PASSWORD_FILE=/secrets/db
+psql --user app >dump.sql
+redis-cli acl setuser app on ">$PASSWORD" >/dev/null
+<password from_env="PASSWORD"/><user>shop</user>
+<password_file>/secrets/db</password_file>
+<name>dfs.replication</name><value>3</value>
+db.auth("admin", process.env.PASSWORD)
+{default_user, <<"shop">>}
+tcp-check send AUTH\ ${PASSWORD}\r\n
+mc alias set s3 http://minio:9000 "$USER" "$PASSWORD"
+mc alias set s3 http://minio:9000 && mc ls s3
+run vault operator unseal against each member
+echo "$TOKEN" | docker login --password-stdin
+jdbc:sqlserver://db;encrypt=strict
+failed to encrypt: aes256 is not supported
+tolerations: [{key: dedicated}]
+jetstream { key: $JS_KEY }
+db-password expired
+mongod --keyFile /keys/keyfile
 """.strip().splitlines()
 
 
@@ -181,6 +237,10 @@ def test_secrets_are_masked(form: str) -> None:
         "cannot decode !!str `MARK` as a !!int",
         "Command:\n  redis-server\n  --requirepass\n  MARK",
         "- redis-cli\n- -a\n- MARK",
+        "- --user\n- app\n- on\n- >MARK",
+        "port 6379\n  tls-key-file-pass MARK\nsave 60 1",
+        "<password>\n  MARK\n</password>",
+        "<name>fs.s3a.secret.key</name>\n  <value>MARK</value>",
     ],
 )
 def test_secrets_in_sentences_and_on_the_next_line(form: str) -> None:
@@ -246,6 +306,15 @@ def test_data() -> None:
     }
 
 
+def test_a_key_file_is_masked_but_not_its_path() -> None:
+    assert sanitize_data({"keyfile": "madeUp19\n", "mongodb-keyfile": "madeUp19"}) == {
+        "keyfile": "***",
+        "mongodb-keyfile": "***",
+    }
+    paths = [{"keyfile": "/keys/keyfile"}, {"key-file": "tls.key"}, ["--keyfile", "keys/mongodb"]]
+    assert sanitize_data(paths) == paths
+
+
 def test_a_command_in_data_cannot_write_the_mask() -> None:
     kept, masked = sanitize_data({"commands": ["kubectl get pods", "kubectl set env sts/db PASSWORD=a"]})["commands"]
     assert kept == "kubectl get pods" and masked.splitlines()[1:] == ["# kubectl set env sts/db PASSWORD=***"]
@@ -295,6 +364,15 @@ def test_a_quoted_argument_stays_one_argument(text: str) -> None:
         "\n",
         "\n token: |",
         "\ntoken:\n a",
+        "user a on >",
+        "</<password><![CDATA[",
+        "</<password a",
+        "tokens {",
+        "AUTH ",
+        "password $$",
+        "echo -stdin ",
+        "alias set ",
+        "\na-pass ",
     ],
 )
 def test_long_input_takes_linear_time(piece: str) -> None:

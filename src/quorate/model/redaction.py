@@ -43,13 +43,17 @@ _NAME = lazy_regex(
 """A word and what leads to its value: `a=`, `"a": `, and without a separator `--a `, `"--a", `, or the next line of a list."""
 _PASSWORD = lazy_regex(
     r"""(?i:pass(?:word|wd|phrase)s?(?:[_.-]?(?:\d+|hash|old|new|plain|value|confirmation|prod|admin|root
-    |db|app|primary|master|standby|replica(?:tion)?|(?:super)?user))?|passcode
-    |(?:[_.-]|db|pg|require|store|key|root|admin|user)(?<!proxy_)(?:pass|pwd|pw)|masterauth)$|[a-z](?:Pass|Pwd)$""",
+    |db|app|primary|master|standby|replica(?:tion)?|(?:super)?user|(?:double_)?sha\d+_hex))?|passcode
+    |(?:[_.-]|db|pg|require|store|key|root|admin|user)(?<!proxy_)(?:pass|pwd|pw)|masterauth)$|[a-z](?:Pass|Pwd)$
+    |^(?:PG)?PASSWORD_(?!(?:FILE|FILENAME|PATH|DIR|LOCATION|NAME|REF|ENV|VAR|SOURCE|COMMAND|CMD|URL|TYPE|METHOD|MODE
+    |FORMAT|ENCRYPTION|ENCODER|ALGORITHM|SCHEME|POLICY|LENGTH|HISTORY|LIFETIME|EXPIRY|TTL)$)[A-Z\d]+$""",
     re.X,
 )
+"""The word after PASSWORD_ in a variable says whose it is, unless it is that of a setting."""
 _CREDENTIAL = lazy_regex(
     r"""(?i:(?:^(?:pass|pwd?|sig|auth)|secret(?:_value)?|_salt|token|credentials?|[_.]auth|cookie|-signature|session_?id|key[_-](?:base|data)
-    |(?:api|access|secret|private|account|encryption|master|signing|license|auth|app|unseal|shared)[_.-]?key))$|[A-Z]_KEY$""",
+    |(?:api|access|secret|private|account|encryption|master|signing|license|auth|app|unseal|shared
+    |azure|s3|cipher|gossip)[_.-]?key))$|[A-Z]_KEY$""",
     re.X,
 )
 """Names that are also ordinary words: "invalid token: signature has expired"."""
@@ -57,6 +61,9 @@ _SECRET_NAME = lazy_regex(
     r"(?i)(?:existing|pull|tls|ssl|cert|config|password|credentials?|auth)[_.-]?secret$|^-*(?:no|ask|skip)-"
 )
 """Settings that hold the name of a Secret, and flags without a value."""
+_KEY_FILE = lazy_regex(r"(?!-)[\w.-]*key-?file")
+_KEY = lazy_regex(r"(?!/)[A-Za-z\d+/=\s]{6,}")
+"""A field with such a name has the path of a key or, in a ConfigMap, the key itself in base64."""
 _SUSPECT = lazy_regex(r"(?i)passw|pwd|secret|token(?![a-z])|credential|private|key(?![a-z])")
 _VALUE = lazy_regex(
     r"""\[?b?(?P<quote>\\*+["'])(?![\s,;)])(?P<quoted>(?>''(?=\w)|(?!(?P=quote))(?:\\.|.))*+)
@@ -82,6 +89,7 @@ _PROSE = lazy_regex(
 _NO_VALUE = lazy_regex(r"""\{\\*["'}]|(?<=:)\d{2,5}(?![\w@!#%+=-])|\d+/\d+ """)
 """What follows a host, a workload or a field that is called "auth" or "secret": a map of JSON, a port, "0/3 ready"."""
 _SENTENCE = lazy_regex(r"[A-Za-z][a-z]{0,14}[,:;]? (?![\w.-]+[=:])|\S{1,80} (?:is|was|has|does|not|cannot|failed)\b")
+_LAST_WORD = lazy_regex(r"""(?m)(?:"[^\n"]*+"|'[^\n']*+'|\S++)[ \t\r]*+$""")
 _YAML_KEY = lazy_regex(
     r"""(?m)^(?:[ -]*+name:\ ["']?(?P<variable>[\w.-]++)["']?\n(?=\ ++value:))?
     (?P<indent>[ -]*+)["']?(?P<name>[\w.-]++)["']?:(?P<properties>(?>\ ++[!&]\S++)*+)\ *+
@@ -102,6 +110,11 @@ _OPTION = r"""(?:[^\n|;]|\n {0,40}+- ){0,200}?(?<=[ "'])"""
 """From a program to one of its options."""
 _NO_WORD = r"""(?=[^\s"']{0,40}\d)(?P<bare>[A-Za-z\d][^\s"'/.:=-]{5,})(?![^\s"'])"""
 """Where prose could also follow, only a value that has a digit and is not a name or path counts."""
+_LOGIN = r"""["']?[^\s:"']{1,64}:(?P<bare>[^\s"']+)"""
+"""USER:PASSWORD as an argument."""
+_OPTIONS = r"(?: +-\S{1,80}){0,5}"
+_RANDOM = r"""(?=[^\s"']{0,80}[\d=])(?P<bare>[\w+/=-]{6,})"""
+"""A generated key, where a word or a switch could also follow."""
 _FORMS = (
     # URLs, also those that were cut off, and the connection strings of Go and Oracle.
     ("://", r"""://[^\s:/"']{0,128}:(?!\d+[/,?])(?P<bare>[^\s"]{1,256}?)@(?![^\s"@?,=]{0,64}@)"""),
@@ -158,7 +171,13 @@ _FORMS = (
         "user_",
         r"""(?<![\w.-])user_[\w-]{1,64}="(?P<quoted>[^\n"]+)"(?=(?:\s+\w{1,64}="[^\n"]{0,128}"){0,20};)""",
     ),  # JAAS
-    (" >", r"""(?i)\b(?:setuser|user \S+ on)\b[^\n>]{0,200} >(?P<bare>[^\s"']+)"""),
+    ("auth", r"""\bAUTH(?:\\ | (?=[^\n\\]{1,200}\\r))(?:[\w-]{1,64}\\? )?(?P<bare>[^\s"'\\]+)(?![^"'\\\n])"""),
+    ("password $", r"(?i)password (?P<tag>\$\w{0,20}\$)(?P<quoted>.{1,256}?)(?P=tag)"),
+    *(
+        (hint, r"""(?i)(?:auth|password)\( ?["'][^\n"']{1,128}["'], ?["'](?P<quoted>[^\n"']+)""")
+        for hint in ("auth(", "password(")
+    ),
+    ("encrypt", rf"""(?:(?<![\w.-])encrypt["']? ?[=:] ?(?=["'])|(?<![\w-])--?encrypt[= ])["']?{_RANDOM}"""),
     ("</", r"(?i)<[\w.:-]{0,40}(?:password|secret|token|api_?key)>(?P<quoted>[^<\n]+)</"),
     # Variables of a container, as JSON, YAML and Go write them
     (
@@ -177,7 +196,22 @@ _FORMS = (
     ("ldap", rf"\bldap(?:search|whoami|add|modify)\b{_OPTION}-w{_NEXT}{_ARGUMENT}"),
     ("rabbitmqctl", rf"\b(?:add_user|change_password|authenticate_user) \S+ {_ARGUMENT}"),
     ("sqlplus", r"\bsqlplus (?:-\w+ )?\w+/(?P<bare>[^\s@]+)"),
-    (" -", r"""\b(?:curl|etcdctl)\b[^\n|;]{0,200}? (?:-u ?|--user[ =])["']?[^\s:"']{1,64}:(?P<bare>[^\s"']+)"""),
+    *(
+        (program, rf"\b{program}\b{_OPTION}(?:-[a-zA-Z]{{0,6}}u{_NEXT}?|--user(?:=|{_NEXT})){_LOGIN}")
+        for program in ("curl", "etcdctl")
+    ),
+    # Arguments in a fixed place
+    *((words, rf"\b{words} +{_LOGIN}") for words in ("user add", "stats auth")),
+    *(
+        (words, rf"\b{words}{_OPTIONS}(?: +[^\s|;&]{{1,200}}){{{before}}} +(?![|;&>]){_ARGUMENT}")
+        for words, before in (("alias set", 3), ("config host add", 3), ("admin user add", 2))
+    ),
+    ("operator unseal", rf"""\boperator unseal{_OPTIONS} +["']?{_RANDOM}"""),
+    (
+        "-stdin",
+        r"""\b(?:echo|printf)(?: -n| ["']?%s["']?)? ["']?(?P<quoted>[^\n"'|]{1,256}?)"""
+        r"""["']? ?\|[^\n|;]{0,200}--password-stdin""",
+    ),
     # Private keys: whole, cut off, or a line of one
     (
         "private key",
@@ -203,6 +237,29 @@ _FORMS = (
 )
 _PATTERNS = tuple((hint, lazy_regex(pattern)) for hint, pattern in _FORMS)
 """(what the text in lower case must contain, expression). Most text needs none of them compiled."""
+
+_ELEMENT = r"<(?P<name>[\w.:-]{1,80}+)(?:\s[^<>]{0,200})?(?<!/)>"
+_PROPERTY = r"<name>(?P<name>[\w.-]{1,200}+)</name>\s*+<value>"
+_CONTENTS = (r"<!\[CDATA\[(?P<quoted>(?s:.){1,256}?)\]\]>", r"(?P<quoted>[^<\s]++(?>\s++[^<\s]++)*+)\s*+</")
+_NAMED_PATTERNS = (
+    *(("</", lazy_regex(rf"{start}\s*+{content}")) for start in (_ELEMENT, _PROPERTY) for content in _CONTENTS),
+    ("{", lazy_regex(r'\{(?P<name>\w{1,80}+),\s*+(?:<<)?"(?P<quoted>[^\n"]++)"')),
+)
+"""Settings in XML and in Erlang, with a hint as above. The group "name" decides whether the value is a secret."""
+
+_ACL_RULES = (
+    rf"(?im)(?:\bsetuser\b|\buser{_NEXT}[\"']?[^\s\"']{{1,64}}{_NEXT}[\"']?o(?:n|ff)\b|^user \S+(?= [>~&+]))"
+    r"(?>.|\n *+- )*+"
+)
+_SECTIONS = tuple(
+    (hint, lazy_regex(section), lazy_regex(secret))
+    for hint, section, secret in (
+        (">", _ACL_RULES, r"""(?<=[ "'])>(?![>&]|/dev/)(?P<bare>(?:[^\s"'\\]|\\(?![nr"']))+)"""),
+        ("tokens", r"""\btokens["']?[ =:]{0,3}\{[^{}]*+""", r'[=:] *+"(?P<quoted>[^\n"]++)"'),
+        ("jetstream", r"""\bjetstream["']?[ =:]{0,3}\{[^{}]*+""", rf"""\b(?:prev_)?key["']? ?[=:] *+{_ARGUMENT}"""),
+    )
+)
+"""(hint, a part of a configuration, each secret in it), for values that only their surroundings show to be secrets."""
 _NAME_HINT = lazy_regex("pass|pw|secret|token|key|auth|credential|cookie|sig|session|salt")
 
 # -- secrets in a copy of an object, such as kubectl's last-applied-configuration
@@ -313,6 +370,8 @@ _sanitized_key = lru_cache(maxsize=1024, typed=True)(sanitize_data)
 
 def is_secret(name: str, value: str) -> bool:
     """Whether a variable or field of this name holds a secret, and not a reference to one."""
+    if name.endswith("file") and _KEY_FILE.fullmatch(name):
+        return bool(_KEY.fullmatch(value))
     return (_is_secret_name(name) or name.lower() == "authorization") and not _NO_SECRET.match(value)
 
 
@@ -350,8 +409,10 @@ def _secrets(text: str, nesting: int = 0) -> Iterator[tuple[int, int]]:
     for pattern in [pattern for hint, pattern in _PATTERNS if hint in lower]:
         for match in pattern.finditer(text):
             yield from _value_span(match)
+    yield from _section_secrets(text, lower)
     if not _NAME_HINT.search(lower):
         return
+    yield from _named_secrets(text)
     yield from _yaml_secrets(text)
     position = 0
     for name in _NAME.finditer(text):
@@ -359,6 +420,20 @@ def _secrets(text: str, nesting: int = 0) -> Iterator[tuple[int, int]]:
         if is_new and _is_secret_name(name["name"]) and _has_value(name) and (value := _VALUE.match(text, name.end())):
             position = value.end()
             yield from _value_span(value)
+
+
+def _section_secrets(text: str, lower: str) -> Iterator[tuple[int, int]]:
+    for hint, section, secret in _SECTIONS:
+        for part in section.finditer(text) if hint in lower else ():
+            for match in secret.finditer(text, *part.span()):
+                yield from _value_span(match)
+
+
+def _named_secrets(text: str) -> Iterator[tuple[int, int]]:
+    for hint, pattern in _NAMED_PATTERNS:
+        for match in pattern.finditer(text) if hint in text else ():
+            if _is_secret_name(match["name"]):
+                yield from _value_span(match)
 
 
 def _escaped_secrets(text: str, nesting: int) -> Iterator[tuple[int, int]]:
@@ -403,10 +478,10 @@ def _has_value(name: re.Match[str]) -> bool:
     """Whether the name of a secret is followed by its value, and not by the rest of a sentence."""
     text, separator, end = name.string, name["separator"], name.end()
     if separator is None:
-        return _is_flag(name["name"]) and not text.startswith("-", end)
+        return (_is_flag(name["name"]) and not text.startswith("-", end)) or _is_directive(name)
     if not _PASSWORD.search(name["name"][-40:]) and _NO_VALUE.match(text, end):
         return False
-    if separator == "=" and "kubectl" in text and " set image " in text[max(0, end - 200) : end]:
+    if separator == "=" and " set image " in text[max(0, end - 200) : end] and "kubectl" in text:
         return False  # CONTAINER=IMAGE
     if separator.strip() == ":" and text[name.start() - 1 : name.start()] == "/":
         return False  # StatefulSet/vault-token: ...
@@ -417,6 +492,16 @@ def _has_value(name: re.Match[str]) -> bool:
             _PROSE.match(text, end) or (not _PASSWORD.search(name["name"][-40:]) and _SENTENCE.match(text, end))
         )
     return True
+
+
+def _is_directive(name: re.Match[str]) -> bool:
+    """Whether the name of a password and one value make up a line of a configuration file: "tls-key-file-pass a"."""
+    text, start, end = name.string, name.start(), name.end()
+    before = text[max(0, start - 40) : start].rstrip(" \t")
+    is_first = before.endswith("\n") or (not before and start <= 40)
+    word = name["name"][-40:]
+    is_setting = word.islower() and not word.isalpha() and _PASSWORD.search(word) and "\n" not in name[0]
+    return bool(is_first and is_setting and _LAST_WORD.match(text, end) and not _PROSE.match(text, end))
 
 
 def _value_span(match: re.Match[str]) -> Iterator[tuple[int, int]]:
