@@ -1,5 +1,6 @@
 """Readers, writers and watches share one client: its retries, its renewal of tokens and its paging."""
 
+import itertools
 import json
 import threading
 import time
@@ -7,6 +8,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -14,6 +16,7 @@ import pytest
 from quorate.kube import Obj, api_resources
 from quorate.model.command import RequestOptions
 from quorate.model.fix import Delete, Evict, ObjectRef
+from quorate.sources.cluster import connection
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connect import connect
 from quorate.sources.cluster.connection import RequestError
@@ -201,6 +204,18 @@ def test_the_request_timeout_limits_retries_and_silence(server: Server) -> None:
     server.shutdown()
     with pytest.raises(RequestError, match=r"no response within 0\.05 s"):
         write(server.client(request_timeout="50ms"))
+
+
+def test_the_request_timeout_limits_a_slow_body(server: Server, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Each read gets one byte, and takes a second."""
+    monkeypatch.setattr(connection, "PART_BYTES", 1)
+    monkeypatch.setattr(connection, "time", SimpleNamespace(monotonic=itertools.count().__next__))
+    with pytest.raises(RequestError, match="no complete response within 20 s"):
+        server.client(page("a"), request_timeout="20").list("pods")
+    assert len(server.client(page("a"), request_timeout="10m").list("pods")) == 1
+    api = server.client(Response(200, "a" * 30), Response(200, "b" * 30), request_timeout="20").connection
+    assert api.request("GET", "/log", max_bytes=5).data == b"a" * 5
+    assert api.request("GET", "/watch", streamed=True).data == b"b" * 30
 
 
 def test_impersonation(server: Server) -> None:

@@ -31,6 +31,8 @@ log = logging.getLogger(__name__)
 
 CONNECT_TIMEOUT, READ_TIMEOUT = 5.0, 30.0
 """Seconds to wait for a connection, and for a response."""
+PART_BYTES = 1 << 20
+"""The most that one read of a body asks for."""
 NOT_IN_DUMP = "not in the dump"
 UNAUTHORIZED = (
     "authentication failed (401 Unauthorized): your credentials are missing, wrong or expired; log in again, or choose another "
@@ -56,6 +58,10 @@ class RequestError(QuorateError):
     def __init__(self, message: str, code: int = 0) -> None:
         super().__init__(message)
         self.message, self.code = message, code
+
+
+class _DeadlineError(TimeoutError):
+    """The response has begun, but was not complete within --request-timeout."""
 
 
 def status_message(body: bytes) -> str:
@@ -99,7 +105,7 @@ class ApiConnection:
         self.is_simulated = False
         """Whether the last successful response came from Quorate's simulator."""
         self.request_timeout: float | None = None
-        """Seconds of --request-timeout, in place of READ_TIMEOUT; 0: no limit. It does not apply to watches."""
+        """Seconds of --request-timeout, for a request with its whole response; 0: no limit. Not for watches."""
         self.max_retry_wait = MAX_WAIT
         """Seconds that one request waits for its retries, in total."""
         self._has_responded = False
@@ -133,6 +139,7 @@ class ApiConnection:
         timeout = self._timeout(timeouts, streamed=streamed)
         max_wait = min(self.max_retry_wait, self.request_timeout or self.max_retry_wait)
         retries = Retries(method, path, is_dry_run="dryRun" in (query or {}), max_wait=max_wait)
+        limit = None if streamed else self.request_timeout
         may_renew = True
         while True:
             credential = self._credentials.get()
@@ -145,9 +152,11 @@ class ApiConnection:
                     body=body,
                     timeout=timeout,
                     retries=False,
-                    preload_content=not streamed and max_bytes is None,
+                    preload_content=not streamed and not limit and max_bytes is None,
                 )
-                if max_bytes is not None:
+                if limit:
+                    response = _read_until(started + limit, response, max_bytes)
+                elif max_bytes is not None:
                     response = _truncated(response, max_bytes)
                 refusal = (response.data or b"") if response.status >= 400 else b""
             except Exception as error:  # urllib3 and ssl raise many types; each means that there is no response
@@ -178,7 +187,7 @@ class ApiConnection:
         limit = self.request_timeout or None
         if timeouts is not None:  # the shorter one counts
             limit = min(read, limit or read)
-        return urllib3.Timeout(connect=limit, read=limit)
+        return urllib3.Timeout(connect=limit, read=limit, total=self.request_timeout or None)
 
     def _headers_for(self, credential: Credential, own: Mapping[str, str]) -> "urllib3.HTTPHeaderDict":
         import urllib3
@@ -201,6 +210,9 @@ class ApiConnection:
         from urllib3.exceptions import ProtocolError, ReadTimeoutError
 
         message = f"{self.name}: {describe_failure(error)}"
+        if isinstance(error, _DeadlineError):
+            reason = f"no complete response within {self.request_timeout:g} s"
+            return NoResponseError(f"{self.name}: {reason}: try a longer --request-timeout", reason)
         if isinstance(error, ReadTimeoutError) and timeout.read_timeout:
             reason = f"no response within {timeout.read_timeout:g} s"
             if timeout.read_timeout == self.request_timeout:
@@ -271,6 +283,34 @@ def _truncated(response: "urllib3.BaseHTTPResponse", max_bytes: int) -> "urllib3
 
     with response:
         return urllib3.HTTPResponse(response.read(max_bytes), response.headers, response.status)
+
+
+def _read_until(deadline: float, response: "urllib3.BaseHTTPResponse", max_bytes: int | None) -> "urllib3.HTTPResponse":
+    """Read the body before the deadline (time.monotonic). The timeout of a socket alone restarts with each byte."""
+    import urllib3
+
+    body = bytearray()
+    with response:
+        while max_bytes is None or len(body) < max_bytes:
+            part = _next_part(response, deadline - time.monotonic())
+            if not part:
+                break
+            body += part
+    return urllib3.HTTPResponse(bytes(body[:max_bytes]), response.headers, response.status)
+
+
+def _next_part(response: "urllib3.BaseHTTPResponse", seconds_left: float) -> bytes:
+    """Return what has arrived of the body; nothing at its end. Raises _DeadlineError."""
+    from urllib3.exceptions import ReadTimeoutError
+
+    if seconds_left <= 0:
+        raise _DeadlineError
+    if opened := getattr(response.connection, "sock", None):
+        opened.settimeout(seconds_left)
+    try:
+        return response.read1(PART_BYTES)
+    except ReadTimeoutError:
+        raise _DeadlineError from None
 
 
 def tls_context(
