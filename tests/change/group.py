@@ -116,12 +116,15 @@ class Group:
         return next(event.at for event in self.events if event.state == "done" and event.text.startswith(text))
 
 
-def count_stale_voters(group: Group, *pods: str) -> None:
+def count_stale_voters(group: Group, *pods: str, usable: int = 3) -> None:
     """Let these pods count a fourth voter, until as many have been told to forget it."""
+    stale = sorted(pods)
+    exact = reports(known_voters=3, usable_voters=3)
 
     def forget(_: Any) -> str:
-        del group.false[min(group.false)]
+        group.false[stale.pop(0)] = exact
         return ""
 
-    group.false.update(dict.fromkeys(pods, reports(known_voters=4, usable_voters=3, can_lose=0)))
+    group.false.update(dict.fromkeys(("db-0", "db-1", "db-2"), exact))
+    group.false.update(dict.fromkeys(pods, reports(known_voters=4, usable_voters=usable, can_lose=usable - 3)))
     group.on["forget"] = forget

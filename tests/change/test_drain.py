@@ -730,6 +730,6 @@ def test_a_pod_that_was_not_waited_for_is_named() -> None:
 
 def test_the_members_forget_the_voter_that_an_eviction_has_replaced() -> None:
     scene = Scene(**SENTINEL)
-    scene.after["evict db-0"] = lambda: count_stale_voters(scene, "db-1", "db-2")
+    scene.after["evict db-0"] = lambda: count_stale_voters(scene, "db-1", "db-2", usable=4)
     assert scene.drain("node-0") == {}
     assert scene.steps == ["forget", "forget"]

@@ -99,6 +99,7 @@ class Step:
     lost: int
     """Also writes of earlier steps that were there until this one."""
     without_writes: float
+    can_lose: int | None
     objects: list[dict[str, Any]]
 
     def of_kind(self, kind: str) -> list[dict[str, Any]]:
@@ -190,6 +191,7 @@ class Release:
             acknowledged=len(self.writes.acknowledged) - len(before.acknowledged),
             lost=len(set(self.writes.lost) - set(before.lost)),
             without_writes=self.writes.without_writes - sum(step.without_writes for step in self.steps.values()),
+            can_lose=self.system.status().can_lose,
             objects=json.loads(listing)["items"] + drain_events,
         )
         print(f"[{self.name}] {title}: {self.steps[title]}; so far {self.writes}", flush=True)
@@ -288,6 +290,10 @@ def test_no_command_fails_or_refuses(steps: dict[str, Step]) -> None:
 def test_our_steps_lose_no_write(steps: dict[str, Step]) -> None:
     assert {title: steps[title].lost for title in OUR_STEPS} == dict.fromkeys(OUR_STEPS, 0)
     assert all(steps[title].acknowledged for title in OUR_STEPS)
+
+
+def test_our_steps_leave_the_group_able_to_lose_a_member(steps: dict[str, Step]) -> None:
+    assert {title: steps[title].can_lose for title in OUR_STEPS} == dict.fromkeys(OUR_STEPS, 1)
 
 
 def test_the_restart_replaces_every_pod(steps: dict[str, Step]) -> None:

@@ -10,14 +10,17 @@ from tests.change.group import NEW, OLD, SENTINEL, Group, count_stale_voters, fa
 from tests.change.test_leadership import add, raising, strategy, with_budget
 from tests.change.test_resize import WAL
 from tests.change.test_rollout import copy_of, images, update
+from tests.recorded_members import load, replay
 
 from quorate.change import resize, rollout
 from quorate.change.rollout import Plan
 from quorate.change.trial import rehearse_change
 from quorate.engine.group_view import GroupReader
 from quorate.engine.restarts import DNS_SECONDS, Restarts
+from quorate.engine.stale_voters import forget_stale_voters
 from quorate.engine.steps import Done, Stop, SwitchOver, Wait
 from quorate.kube.clock import SECOND
+from quorate.model.status.group import GroupStatus
 from quorate.software.queries import Peer
 from quorate.sources.cluster.connection import RequestError
 
@@ -301,7 +304,11 @@ def test_the_members_forget_a_voter_that_has_come_back_under_a_new_id(after: str
 
 @pytest.mark.parametrize(
     "other",
-    [{"db-2": fails("timeout")}, {"db-2": IDLE}, {"db-0": reports(known_voters=5, usable_voters=4, can_lose=0)}],
+    [
+        {"db-2": fails("timeout")},
+        {"db-2": IDLE},
+        dict.fromkeys(("db-0", "db-1", "db-2"), reports(known_voters=5, usable_voters=4, can_lose=0)),
+    ],
     ids=["late", "out of sync", "voters elsewhere"],
 )
 def test_no_voter_is_forgotten_that_may_be_alive(other: dict[str, Any]) -> None:
@@ -324,3 +331,12 @@ def test_a_simulated_member_keeps_its_data_when_it_gets_a_further_volume() -> No
     group = Group(command=("etcd", "--data-dir=/data"))
     begin = partial(resize.begin, sizes={}, fields={}, added=[WAL], queries=True)
     assert isinstance(group.run(begin, resize.MACHINE), Done)
+
+
+@pytest.mark.parametrize(("name", "known", "usable"), [("healthy", 3, 3), ("no-quorum", 3, 1)])
+def test_a_real_sentinel_says_how_many_voters_it_knows_and_reaches(name: str, known: int, usable: int) -> None:
+    evidence, application = replay(load(f"redis-sentinel/{name}"))
+    status = GroupStatus(application, evidence.answers)
+    state = status.members[-1].state
+    assert (state.known_voters, state.usable_voters) == (known, usable)
+    assert forget_stale_voters(status) is None

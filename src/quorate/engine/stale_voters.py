@@ -10,7 +10,7 @@ from quorate.engine.switchover import variables_of
 from quorate.model.events import created_at
 from quorate.model.gate import NO_TOLERANCE
 from quorate.model.status.calls import status_section
-from quorate.model.status.group import GroupStatus, MemberStatus
+from quorate.model.status.group import GroupStatus
 from quorate.model.wording import plural
 
 EFFECTS = (NO_TOLERANCE, "no-failover")
@@ -33,19 +33,16 @@ def forget_stale_voters(status: GroupStatus) -> Act | None:
     has_other_problem = any(problem.id not in EFFECTS for problem in status.problems)
     if not can_forget(status) or not is_sound or has_other_problem or len(status.leaders) != 1:
         return None
-    voters = [member for member in status.members if member.state and member.state.votes]
-    for voter in voters:
-        if voter.pod and (count := _stale_voters(voter, len(voters))):
+    voters = {member: member.state for member in status.members if member.state and member.state.votes}
+    # A voter takes one that is gone for usable until a timeout, but the restarted one knows only the living.
+    # If even that one reaches more than are here, some run elsewhere, and it is unknown which are gone for good.
+    if min((state.usable_voters or 0 for state in voters.values()), default=0) != len(voters):
+        return None
+    for voter, state in voters.items():
+        count = (state.known_voters or 0) - len(voters)
+        if voter.pod and count > 0:
             newest = max(voters, key=lambda member: created_at(member.pod or {}) or 0)
             variables = variables_of(status.leaders[0], newest) | {"others": [member.name for member in voters]}
             summary = f"let {voter.name} forget {plural(count, 'stale voter')}"
             return Act(summary, status.application.software, "forget", voter.pod, variables)
     return None
-
-
-def _stale_voters(voter: MemberStatus, present: int) -> int:
-    """If it reaches more voters than are present here, some run elsewhere, and it is unknown which are gone for good."""
-    state = voter.state
-    if state is None or state.known_voters is None or state.usable_voters != present:
-        return 0
-    return state.known_voters - present
