@@ -219,6 +219,10 @@ def test_a_set_stays_while_a_resize_replaces_it() -> None:
     assert (m["db"].state, m["db"].ready, m["db"].planned) == ("changing", 3, "quorate resize in progress")
     m.cluster.client.delete("configmaps", NAMESPACE, "quorate-change-db")
     m.run(MINUTE)
+    assert m["db"].state == "unknown" and not m.fired
+    for pod in ("db-0", "db-1", "db-2"):
+        m.cluster.client.delete("pods", NAMESPACE, pod)
+    m.run(MINUTE)
     assert not m.workloads and not m.fired
 
 

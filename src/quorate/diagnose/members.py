@@ -8,12 +8,15 @@ from quorate.diagnose.logs.trouble import lasting_errors, slowdown_of
 from quorate.kube import Obj
 from quorate.kube.budgets import is_healthy
 from quorate.kube.indexer import key_of
+from quorate.model.fix import ObjectRef
 from quorate.model.gate import LATE
+from quorate.model.pod_owner import owner_of
 from quorate.model.pod_state import PodState
 from quorate.model.status.calls import status_section
 from quorate.model.status.fallbacks import SOURCES
 from quorate.model.status.group import GroupStatus, Problem
-from quorate.model.status.health import Health, health_of, stopped_monitors
+from quorate.model.status.health import Health, health_of, health_of_missing, stopped_monitors
+from quorate.model.status.missing_workloads import MissingWorkload, missing_workloads
 from quorate.model.storage.copies import primaries_among
 from quorate.model.wording import join_words, plural
 from quorate.model.workload import Workload
@@ -24,9 +27,18 @@ NOT_ASKED = "the members were not asked"
 @per_case
 def health_of_case(case: Case) -> Health | None:
     """Return the health of its application; None if it has no pods, or they are not stateful."""
+    if missing := _missing_workload(case):
+        return health_of_missing(missing)
     if not case.has_pods or case.application is None:
         return None
     return health_of(case.evidence, case.application, standbys=[pod.name for pod in case.in_stage("standby")])
+
+
+def _missing_workload(case: Case) -> MissingWorkload | None:
+    if case.kind != "Pod" or case.application is not None:
+        return None
+    owner = owner_of(case.obj)
+    return missing_workloads(case.evidence, case.namespace).get(ObjectRef(owner.kind, case.namespace, owner.name))
 
 
 @per_case
@@ -79,6 +91,8 @@ def members_away(case: Case) -> dict[str, Workload]:
 
 def coverage_of(case: Case) -> str:
     """Return whether its members were asked, and what is not known of them; "" if its software has no queries."""
+    if (missing := _missing_workload(case)) and missing.doubt:
+        return f"{NOT_ASKED}; {missing.doubt}"
     if (group := group_of(case)) is None:
         application = case.application if case.has_pods and case.desired else None
         return NOT_ASKED if application and status_section(application.software).queries else ""

@@ -1,13 +1,13 @@
 """Read what a status needs. The members are asked while the other lists and the kubelets' statistics are read."""
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from copy import copy
 from dataclasses import dataclass, replace
 
 from quorate.checks.resources import BUDGETS, CLAIMS, CRON_JOBS, DEPLOYMENTS, NODES, PODS, SERVICES, SETS
-from quorate.checks.scope import AuditedWorkload, scopes_of
+from quorate.checks.scope import AuditedWorkload, Scope, scopes_of
 from quorate.inputs.given import Input
 from quorate.kube import Obj
 from quorate.kube.names import LEASES
@@ -22,6 +22,7 @@ from quorate.model.fix import ObjectRef
 from quorate.model.status.answers import Reply
 from quorate.model.status.calls import Request
 from quorate.model.status.fallbacks import operator_resource
+from quorate.model.status.missing_workloads import missing_workloads
 from quorate.model.status.unfinished import UnfinishedChange, unfinished_changes
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import RequestError
@@ -127,11 +128,22 @@ def selected(given: Input, evidence: Evidence) -> list[AuditedWorkload]:
     def objects(workload: AuditedWorkload) -> list[Obj]:
         return [obj for peer in workload.peers for obj in (*peer.named_by, *(peer.pods if has_pods else ()))]
 
-    workloads = [w for scope in scopes_of(evidence) for w in scope.workloads if w is w.peers[0]]
+    scopes = scopes_of(evidence)
+    workloads = [w for scope in scopes for w in scope.workloads if w is w.peers[0]]
+    workloads += (workload for scope in scopes for workload in _stand_ins(scope))
     known = [obj for workload in workloads for obj in objects(workload)]
     known += (_changed_object(evidence, change.target) for change in selected_changes(given, evidence))
     given.select(known)
     return [workload for workload in workloads if any(map(given.selects, objects(workload)))]
+
+
+def _stand_ins(scope: Scope) -> Iterator[AuditedWorkload]:
+    """Yield a workload without an application for the pods of each one that is gone, or could not be listed."""
+    for missing in missing_workloads(scope.evidence, scope.namespace).values():
+        if missing.doubt:
+            workload = AuditedWorkload(scope, missing.obj)
+            workload.pods, workload.problem = missing.pods, missing.doubt
+            yield workload
 
 
 def selected_changes(given: Input, evidence: Evidence) -> list[UnfinishedChange]:

@@ -24,9 +24,12 @@ from quorate.kube.pod import condition, container_statuses, is_finished, is_read
 from quorate.kube.stateful_sets import ordinals, partition_of
 from quorate.model.application import Application
 from quorate.model.events import deleted_at
+from quorate.model.evidence import Evidence
+from quorate.model.fix import ObjectRef
 from quorate.model.parts import stand_in
 from quorate.model.pod_owner import ordinal_of, owner_of, parts_of, workload_id
 from quorate.model.replication import members_needed
+from quorate.model.status.missing_workloads import missing_workload
 from quorate.model.workload import RESOURCES, claims_of
 from quorate.monitoring.slo.objective import Needs
 from quorate.watch.state import Member, MemberState, Node, Revisions, Volume
@@ -127,8 +130,15 @@ def group_of(objects: Indexer, id: str, owner: Obj | None, gone: Gone, now: Inst
 
 
 def deleted_set(objects: Indexer, id: str) -> Obj:
-    """Return a stand-in for a StatefulSet that a resize has deleted, with as many replicas as it has left pods."""
+    """Return a stand-in for a StatefulSet that was deleted, with as many replicas as it has left pods."""
     return stand_in(*parts_of(id), len(objects.indexed("pods", INDEX, id)))
+
+
+def why_orphaned(objects: Indexer, id: str, now: Instant) -> str:
+    """Return that a StatefulSet was deleted and has left pods that hold data; "" if it has not."""
+    pods = objects.indexed("pods", INDEX, id)
+    missing = missing_workload(Evidence(objects, now), ObjectRef(*parts_of(id)), pods)
+    return missing.doubt if missing else ""
 
 
 def _ordinal(pod: Obj) -> int:

@@ -334,9 +334,14 @@ class Monitor:
     def _group(self, tracker: Tracker, now: Instant) -> Group | None:
         kind, namespace, name = parts_of(tracker.id)
         owner = self.objects.get(OWNERS[kind], namespace, name) if kind in OWNERS else None
-        if owner is not None or self._change_of(tracker.id) != "resize":  # A resize briefly deletes it.
+        doubt = groups.why_orphaned(self.objects, tracker.id, now) if owner is None else ""
+        if doubt and not tracker.doubt:
+            self._step.entries.append(Entry(now, tracker.id, "member", doubt))
+        tracker.doubt = doubt
+        is_resized = owner is None and self._change_of(tracker.id) == "resize"  # A resize briefly deletes it.
+        if not (is_resized or tracker.doubt):
             tracker.owner = owner
-        elif tracker.owner is None:  # It was gone before the watcher started.
+        elif tracker.owner is None or tracker.doubt:  # Only its pods show what it was.
             tracker.owner = groups.deleted_set(self.objects, tracker.id)
         if owner is not None:
             tracker.part = self._part(tracker.id)

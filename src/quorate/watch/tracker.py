@@ -228,6 +228,7 @@ class Tracker:
     """`objectives` are those that name it, or the default one; the strictest is shown, and all alert. `gone`: see `groups.Gone`.
 
     subject     see `Group.subject`; it is kept while an operator's workload has no pods
+    doubt       why its health is unknown although its pods may be ready: its StatefulSet is gone
     restarted   the pods that have become ready since the record of a change was last written
     part        a StatefulSet as it was discovered in its namespace; None for other workloads, and without members
     replicated  the group to which it belongs; None for unknown software
@@ -238,6 +239,7 @@ class Tracker:
     service: Service = field(default_factory=Service)
     owner: Obj | None = None
     subject: Obj | None = None
+    doubt: str = ""
     gone: dict[str, tuple[Obj, Instant]] = field(default_factory=dict)
     restarted: set[str] = field(default_factory=set)
     part: Part | None = None
@@ -380,9 +382,11 @@ class Tracker:
         observed = (*map(Issue.of_change, changes), *partition_issues(evidence, application))
         if self.service.short_since is not None:
             observed = (Issue("not-ready", (), f"{group.ready} of {group.wanted} pods are ready"), *observed)
+        doubts = (self.doubt,) if self.doubt else ()
         if replicated:
-            return Health(application, replicated.status, observed, replicated.doubts, replicated.lacks_members)
-        return Health(application, None, observed, lacks_members=group.ready < max(1, self.service.needed))
+            doubts = (*doubts, *replicated.doubts)
+            return Health(application, replicated.status, observed, doubts, replicated.lacks_members)
+        return Health(application, None, observed, doubts, group.ready < max(1, self.service.needed))
 
     def _scaled_to_zero(self, objects: Indexer, group: Group) -> Iterator[Condition]:
         """A workload that has never run has no PVCs either, and nobody misses it."""

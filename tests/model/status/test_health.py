@@ -7,8 +7,11 @@ from tests.recorded_members import RECORDINGS, load, replay
 from tests.status.reports import evidence_of, report_of, running
 
 from quorate.diagnose.engine import diagnose
+from quorate.diagnose.report.document import diagnosis_formats
+from quorate.diagnose.request import DiagnosisRequest, diagnose_evidence
 from quorate.kube.clock import HOUR
 from quorate.model.evidence import UnreadResource
+from quorate.model.pod_owner import POD_NAME
 from quorate.model.status.answers import Answer
 from quorate.model.status.health import NO_PROBLEM, NOT_ASKED, TROUBLE
 from quorate.watch.metrics import health_metrics
@@ -101,3 +104,68 @@ def test_pods_that_were_not_read_are_never_healthy(kind, image, error, verdict):
     evidence = evidence_of([obj], read=frozenset({"statefulsets.apps", "deployments.apps"}), unread=unread)
     assert diagnose(evidence, obj).verdict == verdict
     assert [w.verdict for w in report_of(evidence).workloads] == ([verdict] if kind == "StatefulSet" else [])
+
+
+def diagnosed(evidence):
+    return diagnose_evidence(evidence, DiagnosisRequest(namespace="prod"))
+
+
+def text_of(result):
+    return " ".join(diagnosis_formats(result).render("text").split())
+
+
+def watched_in(evidence):
+    monitor = Monitor()
+    monitor.step([(r, None, obj) for r in RESOURCES for obj in evidence.list(r)], HOUR, HOUR)
+    assert not monitor.failures
+    return monitor.workloads()
+
+
+def members(image, *, data=True):
+    """The pods of a StatefulSet, as a cluster has them."""
+    pods = running("db", image, data=data)[1:]
+    for meta in (pod["metadata"] for pod in pods):
+        meta["uid"] = f"uid-{meta['name']}"
+        meta["ownerReferences"][0]["uid"] = "uid-db"
+    return pods
+
+
+def orphans(image, *, data=True):
+    pods = members(image, data=data)
+    for meta in (pod["metadata"] for pod in pods):
+        del meta["ownerReferences"]
+        meta["labels"][POD_NAME] = meta["name"]
+    return pods
+
+
+@pytest.mark.parametrize(
+    ("image", "data", "error", "verdict", "exit_code"),
+    [
+        ("etcd:3", True, "500 try later", "unknown", 2),
+        ("etcd:3", True, "forbidden", "unknown", 2),
+        ("etcd:3", True, None, NOT_ASKED, 0),
+        ("nginx:1", False, "forbidden", "healthy", 0),
+    ],
+)
+def test_members_whose_stateful_set_was_not_read_are_not_healthy(image, data, error, verdict, exit_code):
+    unread = [UnreadResource("statefulsets.apps", "prod", error)] if error else []
+    result = diagnosed(evidence_of(members(image, data=data), read=frozenset({"pods"}), unread=unread))
+    assert ({one.verdict for one in result.diagnoses}, result.exit_code) == ({verdict}, exit_code)
+
+
+def test_members_whose_stateful_set_was_deleted_are_unknown():
+    evidence = evidence_of(orphans("etcd:3"))
+    report, result, [watched] = report_of(evidence), diagnosed(evidence), watched_in(evidence)
+    assert {report.workloads[0].verdict, watched.state, watched.health} == {"unknown"}
+    assert {one.health for one in result.diagnoses} == {"unknown"}
+    assert (report.exit_code, result.exit_code) == (2, 2)
+    assert "statefulset/db does not exist" in text_of(result)
+    assert "statefulset/db does not exist" in next(iter(report.unknowns)).reason
+
+
+def test_stateless_orphans_and_bare_pods_are_no_alarm():
+    bare = orphans("etcd:3")
+    for pod in bare:
+        del pod["metadata"]["labels"][POD_NAME]
+    for evidence in map(evidence_of, (bare, orphans("nginx:1", data=False))):
+        assert (report_of(evidence).exit_code, diagnosed(evidence).exit_code, watched_in(evidence)) == (0, 0, [])

@@ -24,6 +24,7 @@ from quorate.model.status.answers import Outcome
 from quorate.model.status.calls import status_section
 from quorate.model.status.fallbacks import operator_resource
 from quorate.model.status.group import ELSEWHERE, TITLES, GroupStatus, MemberStatus, Problem
+from quorate.model.status.missing_workloads import MissingWorkload
 from quorate.model.status.unfinished import CHANGE_UNFINISHED, UnfinishedChange, changes_of, has_leftover_partition
 from quorate.model.wording import some
 from quorate.model.workload import Workload
@@ -160,6 +161,11 @@ def health_of(evidence: Evidence, application: Application, standbys: Collection
     )
     doubts = (*_unread_pods(evidence, application), *_unasked_servers(evidence, group))
     return Health(application, group, observed, doubts, lacks_members(group, unready))
+
+
+def health_of_missing(workload: MissingWorkload) -> Health:
+    """Return the health of pods whose StatefulSet or Deployment is not in the evidence."""
+    return Health(workload.application, None, doubts=(workload.doubt,) if workload.doubt else ())
 
 
 def lacks_members(group: GroupStatus, unready: Collection[str]) -> bool:
