@@ -16,11 +16,12 @@ from quorate.diagnose.target import UnreadTargetError, check_namespace, everythi
 from quorate.diagnose.workload import ALONE, KINDS
 from quorate.kube import Obj
 from quorate.kube.objects import WORKLOADS, name_of, uid_of
-from quorate.model.evidence import Evidence
+from quorate.model.evidence import Evidence, UnreadResource
 from quorate.model.finding import Finding
 from quorate.model.measurements import Sign
 from quorate.model.not_judged import exit_code
 from quorate.model.status.answers import Answers
+from quorate.model.status.health import failed_lists
 from quorate.model.target import Target, TargetError
 from quorate.software.log_phrases import Phrase
 
@@ -107,6 +108,7 @@ class DiagnosisResult:
     requests  number of requests to a live cluster
     node      the state of the node, if the request is about one
     is_blind  whether no pods were read and nothing else is wrong, which says nothing about the cluster
+    failed    the lists that may hide a problem, if the request is about all objects
     """
 
     evidence: Evidence
@@ -114,6 +116,7 @@ class DiagnosisResult:
     requests: int = 0
     node: NodeSummary | None = None
     is_blind: bool = False
+    failed: tuple[UnreadResource, ...] = ()
 
     @property
     def exit_code(self) -> int:
@@ -121,7 +124,7 @@ class DiagnosisResult:
         if self.is_blind:
             return 2
         found = 1 if self.node is not None and not self.node.is_ready else worst(self.diagnoses)
-        return found or exit_code(False, self.evidence.not_judged)
+        return found or (2 if self.failed else 0) or exit_code(False, self.evidence.not_judged)
 
     @property
     def findings(self) -> tuple[Finding, ...]:
@@ -163,7 +166,9 @@ def diagnose_evidence(
     # What a policy closes shows only at the pods.
     is_blind = not diagnoses and kinds <= {"NetworkPolicy"} and node is None
     is_blind = is_blind and not evidence.was_read("pods", request.namespace)
-    return DiagnosisResult(evidence, tuple(diagnoses), requests, node, is_blind)
+    is_about_all = all(target.kind == "Namespace" for target in targets)
+    failed = failed_lists(evidence, request.namespace) if is_about_all else []
+    return DiagnosisResult(evidence, tuple(diagnoses), requests, node, is_blind, tuple(failed))
 
 
 def _beside(cases: list[Case], request: DiagnosisRequest) -> list[Diagnosis]:

@@ -18,7 +18,7 @@ from quorate.model.fix import ObjectRef
 from quorate.model.not_judged import NotJudged
 from quorate.model.status.answers import DOWN, OUTCOMES
 from quorate.model.status.calls import Exec, Request
-from quorate.model.status.health import NOT_ASKED, TROUBLE, VERDICTS, Issue
+from quorate.model.status.health import NOT_ASKED, TROUBLE, VERDICTS, Issue, failed_lists, failure_text
 from quorate.model.status.unfinished import UnfinishedChange
 from quorate.model.wording import some
 from quorate.status.reading import Reading, selected_changes
@@ -69,7 +69,7 @@ class StatusReport:
         verdicts = {workload.verdict for workload in self.workloads}
         if not self.outdated and (self.changes or verdicts.intersection(TROUBLE)):
             return 1
-        return 2 if self.outdated or verdicts & {"unknown", NOT_ASKED} or self._unlisted else 0
+        return 2 if self.outdated or verdicts & {"unknown", NOT_ASKED} or self._unlisted or self._failures else 0
 
     @property
     def not_judged(self) -> tuple[NotJudged, ...]:
@@ -80,6 +80,16 @@ class StatusReport:
     def _unlisted(self) -> str:
         """Why there may be more workloads. A dump shows what it shows."""
         return "" if self.given.targets or not self.given.is_live else self.evidence.why_unread(DEPLOYMENTS)
+
+    @property
+    def _failures(self) -> list[str]:
+        """What failed requests may hide, unless a workload or `_unlisted` says so."""
+        if self.given.targets:
+            return []
+        doubts = {doubt for workload in self.workloads for doubt in workload.doubts}
+        failed = failed_lists(self.evidence, self.given.scope)
+        texts = (failure_text(unread) for unread in failed if not (self._unlisted and unread.resource == DEPLOYMENTS))
+        return [text for text in texts if text not in doubts]
 
     @property
     def summary(self) -> str:
@@ -145,6 +155,8 @@ class StatusReport:
                 found[Unknown(doubt)].append(self.name(workload))
         if self._unlisted:
             found[Unknown(f"cannot be listed: {self._unlisted}")].append("Deployments")
+        for failure in self._failures:
+            found[Unknown(failure)].append(self.given.scope or "All namespaces")
         return dict(found)
 
     def _unknowns_of(self, workload: WorkloadStatus, member: PlacedMember) -> Iterator[Unknown]:

@@ -169,3 +169,24 @@ def test_stateless_orphans_and_bare_pods_are_no_alarm():
         del pod["metadata"]["labels"][POD_NAME]
     for evidence in map(evidence_of, (bare, orphans("nginx:1", data=False))):
         assert (report_of(evidence).exit_code, diagnosed(evidence).exit_code, watched_in(evidence)) == (0, 0, [])
+
+
+@pytest.mark.parametrize(
+    ("error", "is_here", "verdict", "exit_code"),
+    [("500 try later", True, "unknown", 2), ("500 try later", False, "healthy", 0), ("forbidden", True, "healthy", 0)],
+)
+def test_a_failed_list_of_config_maps_may_hide_a_change(error, is_here, verdict, exit_code):
+    evidence, application = all_ready("etcd/healthy")
+    unread = [UnreadResource("configmaps", application.namespace if is_here else "kube-system", error)]
+    evidence = replace(evidence, unread=unread)
+    status, [diagnosis], _ = results(evidence, application)
+    assert (status.verdict, diagnosis.verdict, diagnosis.exit_code) == (verdict, verdict, exit_code)
+
+
+@pytest.mark.parametrize("resource", ["configmaps", "statefulsets.apps"])
+@pytest.mark.parametrize(("error", "exit_code"), [("500 try later", 2), ("forbidden", 0)])
+def test_a_failed_list_may_hide_a_workload_that_has_no_pods(resource, error, exit_code):
+    evidence = evidence_of(members("nginx:1", data=False), unread=[UnreadResource(resource, "prod", error)])
+    report, result = report_of(evidence), diagnosed(evidence)
+    assert (report.exit_code, result.exit_code) == (exit_code, exit_code)
+    assert bool(report.unknowns) == (f"cannot list {resource}" in text_of(result)) == bool(exit_code)

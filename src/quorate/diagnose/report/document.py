@@ -19,7 +19,7 @@ from quorate.model.command import Command, quorate
 from quorate.model.evidence import UnreadResource
 from quorate.model.kubectl import shell_lines
 from quorate.model.not_judged import shown_name
-from quorate.model.status.health import NO_PROBLEM
+from quorate.model.status.health import NO_PROBLEM, failure_text
 from quorate.model.unknown_fields import readable
 from quorate.model.wording import plural, some
 from quorate.report.coverage import not_judged_sections
@@ -85,6 +85,7 @@ def incident_report(result: DiagnosisResult, view: View) -> Document:
     blocks = [
         *([_counts(diagnoses)] if diagnoses else nothing_found(result.is_blind)),
         Paragraph(result.node.message if result.node else ""),
+        *_failures(result),
         *notes(evidence.remarks, ()),
         *optional("What to do", _what_to_do(result)),
         *not_judged_sections(evidence.not_judged, verbose=True, can_accept=False),
@@ -159,6 +160,10 @@ def nothing_found(is_blind: bool) -> list[Block]:
         return [Paragraph("There are no workloads, pods or PVCs here: use -n for another namespace, or -A for all")]
     text = "Unknown: the input has no workloads, pods or PVCs. Send more, such as the output of:"
     return [Paragraph(text), *code(["kubectl get all,pvc,events -n <namespace>"])]
+
+
+def _failures(result: DiagnosisResult) -> list[Block]:
+    return [Paragraph(f"Unknown: {failure_text(unread)}", "warning") for unread in result.failed]
 
 
 def notes(remarks: Sequence[str], unread: Sequence[UnreadResource]) -> list[Block]:
@@ -405,7 +410,8 @@ def diagnosis_formats(result: DiagnosisResult, view: View | None = None, warning
             [
                 *(Paragraph(remark, "warning") for remark in evidence.remarks[:assumed]),
                 *blocks,
-                *notes(evidence.remarks[assumed:], evidence.unread),
+                *_failures(result),
+                *notes(evidence.remarks[assumed:], [u for u in evidence.unread if u not in result.failed]),
                 *not_judged_sections(evidence.not_judged, shown.verbose, can_accept=False),
             ],
         )

@@ -16,7 +16,7 @@ from quorate.kube.pod import claim_names, condition, is_ready, node_of
 from quorate.kube.stateful_sets import FROZEN
 from quorate.model.application import Application
 from quorate.model.discovery import namespace_in
-from quorate.model.evidence import Evidence, remembered
+from quorate.model.evidence import FORBIDDEN, NOT_SERVED, Evidence, UnreadResource, remembered
 from quorate.model.fix import ObjectRef
 from quorate.model.operators.status import complaints
 from quorate.model.replication import depends_on_config_maps
@@ -27,7 +27,7 @@ from quorate.model.status.group import ELSEWHERE, TITLES, GroupStatus, MemberSta
 from quorate.model.status.missing_workloads import MissingWorkload
 from quorate.model.status.unfinished import CHANGE_UNFINISHED, UnfinishedChange, changes_of, has_leftover_partition
 from quorate.model.wording import some
-from quorate.model.workload import Workload
+from quorate.model.workload import RESOURCES, Workload
 
 Trouble = Literal["split brain", "down", "degraded"]
 NoProblem = Literal["ready, members not asked", "healthy", "ready"]
@@ -49,6 +49,12 @@ OWN_TITLES: Mapping[str, str] = {
     "partition-forgotten": "updates are blocked",
 }
 """The problems that Kubernetes shows, besides those that members report."""
+HIDDEN_BY: Mapping[str, str] = {
+    "statefulsets.apps": "there may be more workloads",
+    "deployments.apps": "there may be more workloads",
+    "configmaps": "a change may be unfinished",
+}
+"""What a list can hide if its request fails."""
 FULL = 0.9
 """The share of its bytes or inodes from which a volume is almost full."""
 
@@ -159,13 +165,36 @@ def health_of(evidence: Evidence, application: Application, standbys: Collection
         *map(Issue.of_change, changes_of(evidence, application)),
         *partition_issues(evidence, application),
     )
-    doubts = (*_unread_pods(evidence, application), *_unasked_servers(evidence, group))
+    doubts = (
+        *_unread_pods(evidence, application),
+        *_unasked_servers(evidence, group),
+        *_unread_details(evidence, application),
+    )
     return Health(application, group, observed, doubts, lacks_members(group, unready))
 
 
 def health_of_missing(workload: MissingWorkload) -> Health:
     """Return the health of pods whose StatefulSet or Deployment is not in the evidence."""
     return Health(workload.application, None, doubts=(workload.doubt,) if workload.doubt else ())
+
+
+def failed_lists(evidence: Evidence, namespace: str | None) -> list[UnreadResource]:
+    """Return the lists of HIDDEN_BY whose requests have failed, in a namespace or in any.
+
+    A forbidden one is not among them: its user could never get a verdict, and the report names what was not read.
+    """
+    return [
+        unread
+        for unread in evidence.unread
+        if unread.resource in HIDDEN_BY and unread.message not in (FORBIDDEN, NOT_SERVED)
+        if namespace in (None, unread.namespace) or not unread.namespace
+        if not evidence.was_read(unread.resource, namespace or unread.namespace)
+    ]
+
+
+def failure_text(unread: UnreadResource) -> str:
+    """Return what one of the `failed_lists` leaves unknown."""
+    return f"{HIDDEN_BY[unread.resource]}: cannot list {unread.text()}"
 
 
 def lacks_members(group: GroupStatus, unready: Collection[str]) -> bool:
@@ -253,6 +282,11 @@ def _unread_pods(evidence: Evidence, application: Application) -> Iterator[str]:
             yield f"the pods of {workload.name} were not read: {reason}"
         elif (status_of(workload.obj).get("readyReplicas") or 0) < workload.size:
             yield f"the pods of {workload.name} were not read"
+
+
+def _unread_details(evidence: Evidence, application: Application) -> Iterator[str]:
+    failed = failed_lists(evidence, application.namespace)
+    return (failure_text(unread) for unread in failed if unread.resource not in RESOURCES.values())
 
 
 def _unasked_servers(evidence: Evidence, group: GroupStatus) -> Iterator[str]:
