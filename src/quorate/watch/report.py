@@ -8,8 +8,8 @@ from quorate.kube.times import optional_time_text, time_text
 from quorate.model.finding import Finding
 from quorate.model.fix import ObjectRef
 from quorate.model.pod_owner import parts_of
-from quorate.model.status.health import NOT_ASKED
-from quorate.model.wording import plural, some
+from quorate.model.status.health import NOT_ASKED, TROUBLE
+from quorate.model.wording import plural, some, verb
 from quorate.report.document import Document, plain
 from quorate.report.formats import Formats
 from quorate.report.shapes import finding_data
@@ -40,6 +40,8 @@ def summary(cluster: Cluster, workloads: Sequence[Workload]) -> str:
         text = f"{title(found[0])}." + (f" {plural(len(found) - 1, 'more incident')}." if found[1:] else "")
     elif unknown := [workload.ref.full_name for workload in workloads if workload.state == "unknown"]:
         text = f"The status of {some(unknown)} is unknown."
+    elif changing := [workload.ref.full_name for workload in workloads if _is_unsettled(workload)]:
+        text = f"{some(changing)} {verb(changing, 'is')} changing."
     elif [workload.state for workload in workloads] == [NOT_ASKED]:
         text = f"{workloads[0].ref.full_name} is {NOT_ASKED}."
     elif workloads:
@@ -52,6 +54,11 @@ def summary(cluster: Cluster, workloads: Sequence[Workload]) -> str:
     else:
         text = "No stateful workloads."
     return PREFIXES[cluster.origin] + text
+
+
+def _is_unsettled(workload: Workload) -> bool:
+    """Whether it has a problem that is no incident yet, as a change may explain it."""
+    return workload.state == "changing" and workload.health in TROUBLE
 
 
 def entry_line(entry: Entry) -> str:

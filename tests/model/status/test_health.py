@@ -1,6 +1,7 @@
 """`status`, `diagnose` and `watch` give one verdict."""
 
 from dataclasses import replace
+from types import SimpleNamespace
 
 import pytest
 from tests.recorded_members import RECORDINGS, load, replay
@@ -10,6 +11,7 @@ from quorate.diagnose.engine import diagnose
 from quorate.diagnose.report.document import diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest, diagnose_evidence
 from quorate.kube.clock import HOUR
+from quorate.kube.stateful_sets import RECORD_LABEL, RECORD_PREFIX
 from quorate.model.evidence import UnreadResource
 from quorate.model.pod_owner import POD_NAME
 from quorate.model.status.answers import Answer
@@ -18,6 +20,7 @@ from quorate.watch.metrics import health_metrics
 from quorate.watch.monitor import RESOURCES, Monitor
 from quorate.watch.polling import ids_of
 from quorate.watch.replication import Poll
+from quorate.watch.report import summary
 
 RECORDED = sorted(f"{file.parent.name}/{file.stem}" for file in RECORDINGS.glob("*/*.yaml"))
 
@@ -190,3 +193,10 @@ def test_a_failed_list_may_hide_a_workload_that_has_no_pods(resource, error, exi
     report, result = report_of(evidence), diagnosed(evidence)
     assert (report.exit_code, result.exit_code) == (exit_code, exit_code)
     assert bool(report.unknowns) == (f"cannot list {resource}" in text_of(result)) == bool(exit_code)
+
+
+def test_a_set_that_a_resize_has_deleted_is_not_free_of_problems():
+    meta = {"name": f"{RECORD_PREFIX}db", "namespace": "prod", "labels": {RECORD_LABEL: "resize"}}
+    record = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta}
+    watched = watched_in(evidence_of([record, *orphans("etcd:3")]))
+    assert summary(SimpleNamespace(origin="cluster"), watched) == "statefulset/db in prod is changing."
