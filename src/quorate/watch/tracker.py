@@ -23,7 +23,15 @@ from quorate.model.kubectl import commands_for
 from quorate.model.parts import Part, part_alone, stand_in
 from quorate.model.pod_owner import parts_of
 from quorate.model.status.answers import OUTCOMES
-from quorate.model.status.health import NO_PROBLEM, NOT_ASKED, Health, Issue, partition_issues
+from quorate.model.status.health import (
+    NO_PROBLEM,
+    NOT_ASKED,
+    Health,
+    Issue,
+    claim_issues,
+    deletion_issues,
+    partition_issues,
+)
 from quorate.model.status.unfinished import CHANGE_UNFINISHED, UnfinishedChange
 from quorate.model.wording import some
 from quorate.model.workload import STOPPED, claims_of
@@ -379,7 +387,12 @@ class Tracker:
         self, evidence: Evidence, group: Group, replicated: GroupTracker | None, changes: Iterable[UnfinishedChange]
     ) -> Health:
         application = self._part_of(group).application
-        observed = (*map(Issue.of_change, changes), *partition_issues(evidence, application))
+        observed = (
+            *deletion_issues([group.owner] if group.owner else ()),
+            *claim_issues(evidence, group.pods),
+            *map(Issue.of_change, changes),
+            *partition_issues(evidence, application),
+        )
         if self.service.short_since is not None:
             observed = (Issue("not-ready", (), f"{group.ready} of {group.wanted} pods are ready"), *observed)
         doubts = (self.doubt,) if self.doubt else ()
@@ -452,7 +465,9 @@ class Tracker:
         if shown.planned or self.is_progressing or self.service.counted < shown.wanted:
             return "changing"
         if self.service.short_since is None and shown.problem is None:
-            return "changing" if any(issue.change for issue in health.issues) else health.verdict_of_ready_part
+            if any(issue.change for issue in health.issues):
+                return "changing"
+            return "degraded" if health.observed else health.verdict_of_ready_part
         is_updated = shown.revisions.current != shown.revisions.update
         return "changing" if is_updated and self.problem is None else "degraded"
 

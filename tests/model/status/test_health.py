@@ -200,3 +200,25 @@ def test_a_set_that_a_resize_has_deleted_is_not_free_of_problems():
     record = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta}
     watched = watched_in(evidence_of([record, *orphans("etcd:3")]))
     assert summary(SimpleNamespace(origin="cluster"), watched) == "statefulset/db in prod is changing."
+
+
+DELETED = {"deletionTimestamp": "1970-01-01T00:00:01Z", "finalizers": ["example.com/keep"]}
+
+
+@pytest.mark.parametrize(
+    ("set_fields", "claim_fields", "phase", "problem"),
+    [
+        (DELETED, {}, "Bound", "being-deleted"),
+        ({}, DELETED, "Bound", "claim-terminating"),
+        ({}, {}, "Lost", "claim-lost"),
+    ],
+)
+def test_ready_pods_that_would_not_come_back_are_degraded(set_fields, claim_fields, phase, problem):
+    stateful_set, *pods = running("db", "etcd:3")
+    stateful_set["metadata"] |= set_fields
+    meta = {"name": "data-db-1", "namespace": "prod", **claim_fields}
+    claim = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta, "status": {"phase": phase}}
+    evidence = evidence_of([stateful_set, *pods, claim])
+    [status], [watched] = report_of(evidence).workloads, watched_in(evidence)
+    assert [issue.id for issue in status.issues] == [problem]
+    assert {status.verdict, diagnose(evidence, stateful_set).health, watched.health, watched.state} == {"degraded"}

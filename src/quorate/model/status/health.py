@@ -4,14 +4,15 @@ See docs/decisions/063-one-health-verdict.md.
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Final, Literal, get_args
 
 from quorate.kube import Obj
 from quorate.kube.budgets import is_healthy
-from quorate.kube.objects import is_terminating, name_of, status_of
+from quorate.kube.claims import CLAIMS
+from quorate.kube.objects import is_terminating, name_of, namespace_of, status_of
 from quorate.kube.pod import claim_names, condition, is_ready, node_of
 from quorate.kube.stateful_sets import FROZEN
 from quorate.model.application import Application
@@ -43,6 +44,9 @@ NOT_SENT: frozenset[Outcome] = frozenset({"not-asked", "forbidden", "missing-too
 """The outcomes of a query that was never sent to the server. They say nothing about the member."""
 OWN_TITLES: Mapping[str, str] = {
     "not-ready": "not ready",
+    "being-deleted": "being deleted",
+    "claim-terminating": "PVC being deleted",
+    "claim-lost": "volume lost",
     "volume-full": "volume almost full",
     "operator-failed": "the operator reports a failure",
     CHANGE_UNFINISHED: "unfinished change",
@@ -53,6 +57,7 @@ HIDDEN_BY: Mapping[str, str] = {
     "statefulsets.apps": "there may be more workloads",
     "deployments.apps": "there may be more workloads",
     "configmaps": "a change may be unfinished",
+    CLAIMS: "a PVC may be terminating or lost",
 }
 """What a list can hide if its request fails."""
 FULL = 0.9
@@ -160,6 +165,8 @@ def health_of(evidence: Evidence, application: Application, standbys: Collection
     observed = (
         *map(Issue.of_problem, stopped_monitors(evidence, application)),
         *_unready_pods(evidence, group, unready),
+        *deletion_issues(workload.obj for workload in application.workloads),
+        *claim_issues(evidence, application.pods.values()),
         *_full_volumes(evidence, application),
         *_operator_failure(evidence, application),
         *map(Issue.of_change, changes_of(evidence, application)),
@@ -206,6 +213,29 @@ def lacks_members(group: GroupStatus, unready: Collection[str]) -> bool:
 
     away = [member.member.name for member in group.members if is_away(member)]
     return bool(away) and not group.application.are_enough_without(away)
+
+
+def deletion_issues(workloads: Iterable[Obj]) -> Iterator[Issue]:
+    """Yield a problem for each StatefulSet or Deployment that is being deleted."""
+    for obj in filter(is_terminating, workloads):
+        detail = f"{ObjectRef.of(obj).argument} has a deletionTimestamp, so no lost pod is replaced"
+        yield Issue("being-deleted", (), detail)
+
+
+def claim_issues(evidence: Evidence, pods: Iterable[Obj]) -> Iterator[Issue]:
+    """Yield the problems of PVCs with which a pod goes on running, but cannot start again."""
+    terminating, lost = [], []
+    for pod in pods:
+        named = (evidence.get(CLAIMS, namespace_of(pod), name) for name in claim_names(pod))
+        claims = [claim for claim in named if claim]
+        if any(map(is_terminating, claims)):
+            terminating.append(name_of(pod))
+        if any(status_of(claim).get("phase") == "Lost" for claim in claims):
+            lost.append(name_of(pod))
+    if terminating:
+        yield Issue("claim-terminating", tuple(terminating), "a terminating PVC is removed as soon as its pod stops")
+    if lost:
+        yield Issue("claim-lost", tuple(lost), "the PersistentVolume no longer exists")
 
 
 def partition_issues(evidence: Evidence, application: Application) -> Iterator[Issue]:
