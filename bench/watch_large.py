@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from bench.three_days import resident_megabytes
-from quorate.model.status.health import NO_PROBLEM
+from quorate.model.status.health import SERVING
 from quorate.testing.cluster import Cluster
 
 SETS, NODES, TOKEN, REST = 1000, 40, "a-token-for-the-bench", 30
@@ -41,7 +41,7 @@ def seconds_until(url: str, holds: Callable[[list[Any]], object], start: float) 
     request = urllib.request.Request(f"{url}/api/state", headers={"Authorization": f"Bearer {TOKEN}"})
     while True:
         with urllib.request.urlopen(request) as response:
-            if holds([w for w in json.load(response)["workloads"] if w["state"] not in NO_PROBLEM]):
+            if holds([w for w in json.load(response)["workloads"] if w["state"] not in SERVING]):
                 return time.monotonic() - start
         time.sleep(0.2)
 

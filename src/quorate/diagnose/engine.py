@@ -33,7 +33,7 @@ from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix
 from quorate.model.not_judged import shown_name, with_shown_names
 from quorate.model.pod_state import FEW_RESTARTS, SETTLED
-from quorate.model.status.health import NO_PROBLEM
+from quorate.model.status.health import NO_PROBLEM, is_stopped
 from quorate.model.unknown_fields import is_from_text, is_unnamed, without_unknown_names
 
 T = TypeVar("T")
@@ -84,7 +84,7 @@ def diagnose_case(case: Case, book: Playbook | None = None, books: Sequence[Play
         ),
         unexamined=tuple(unexamined),
         remarks=case.evidence.remarks,
-        health=health.verdict if health else None,
+        health=health.verdict if health else "stopped" if is_stopped(case.obj) else None,
         members=coverage_of(case),
         logs=folded_logs(case, SHOWN_PATTERNS) if _lacks_cause(verdict, findings) else (),
         next_steps=tuple(map(without_unknown_names, next_steps(case))) if _is_open(case, verdict) else (),
@@ -171,6 +171,8 @@ def _verdict(case: Case, symptoms: list[Symptom], findings: list[Hypothesis]) ->
     if _has_problem(findings):
         return "problem"
     if not symptoms:
+        if is_stopped(case.obj):
+            return "stopped"
         if case.desired and (health := health_of_case(case)):
             return health.verdict_of_ready_part
         return "ready" if "pods" in unread_parts(case) else "healthy"
@@ -187,6 +189,8 @@ def _relevant(verdict: Verdict, findings: list[Hypothesis]) -> list[Hypothesis]:
 
 def _headline(case: Case, verdict: Verdict, symptoms: list[Symptom], findings: list[Hypothesis]) -> str:
     name = shown_name(case.ref)
+    if verdict == "stopped":
+        return f"{name} is stopped: it has 0 replicas"
     if verdict in NO_PROBLEM:
         seen = f"{case.ready} of {case.desired} ready" if case.desired and case.is_ready_known else ""
         if (health := health_of_case(case)) and health.issues:

@@ -10,6 +10,7 @@ from quorate.diagnose.target import UnreadTargetError
 from quorate.diagnose.workload import KINDS
 from quorate.kube.clock import SECOND
 from quorate.kube.times import human_duration, time_text
+from quorate.model.fix import ObjectRef
 from quorate.report.output import echo
 from quorate.sources.cluster.connection import ClusterError
 
@@ -24,10 +25,11 @@ def follow(diagnose: Callable[[], DiagnosisReport], interval: float) -> int:
     report = diagnose()
     result, began = report.result, report.result.evidence.now
     report.formats.print("text")
-    had_problem, unreachable = not _all_healthy(result), False
+    stopped = _stopped(result)
+    had_problem, unreachable = not _all_healthy(result, stopped), False
     if not had_problem:
         echo("watching for problems; press Ctrl-C to stop", style="dim")
-    while not (had_problem and _all_healthy(result)):
+    while not (had_problem and _all_healthy(result, stopped)):
         time.sleep(interval)
         try:
             new_result = (report := diagnose()).result
@@ -62,8 +64,13 @@ def _newly_unread(old: DiagnosisResult, new: DiagnosisResult) -> str:
     return next((f"listing {u.text()}" for u in lost), "")
 
 
-def _all_healthy(result: DiagnosisResult) -> bool:
-    return all(d.is_ok for d in result.diagnoses)
+def _stopped(result: DiagnosisResult) -> set[ObjectRef]:
+    return {d.ref for d in result.diagnoses if d.verdict == "stopped"}
+
+
+def _all_healthy(result: DiagnosisResult, stopped_at_first: set[ObjectRef]) -> bool:
+    """A workload that was scaled to 0 meanwhile has not recovered."""
+    return all(d.is_ok for d in result.diagnoses) and _stopped(result) <= stopped_at_first
 
 
 def changes(before: Sequence[Diagnosis], after: Sequence[Diagnosis]) -> Iterator[str]:

@@ -34,9 +34,7 @@ AT_ONCE, HEALTHY_AT_ONCE = 10, 25
 
 def is_unhealthy(workload: Workload) -> bool:
     volumes = (volume for member in workload.members for volume in member.volumes)
-    return workload.state not in (*NO_PROBLEM, "unknown", "stopped") or any(
-        volume.phase != "Bound" for volume in volumes
-    )
+    return workload.state not in (*NO_PROBLEM, "unknown") or any(volume.phase != "Bound" for volume in volumes)
 
 
 def target_of(workload: Workload) -> Target | None:

@@ -24,8 +24,8 @@ from quorate.model.parts import Part, part_alone, stand_in
 from quorate.model.pod_owner import parts_of
 from quorate.model.status.answers import OUTCOMES
 from quorate.model.status.health import (
-    NO_PROBLEM,
     NOT_ASKED,
+    SERVING,
     Health,
     Issue,
     claim_issues,
@@ -189,7 +189,7 @@ class PlannedSilences:
             if workload.kind != "StatefulSet" or (workload.state == "down" and (workload.wanted >= 3 or is_paged)):
                 continue
             tail = tail_after_restarts(workload.wanted)
-            is_healthy = workload.state in (*NO_PROBLEM, "unknown")
+            is_healthy = workload.state in (*SERVING, "unknown")
             is_burning = any(a.name == BURN and a.silenced and a.severity == "critical" for a in workload.alerts)
             if workload.planned or (is_healthy and is_burning):
                 found[key], until[key] = workload.planned or AFTERWARDS, now + (tail or LAG)
@@ -379,7 +379,7 @@ class Tracker:
         health = self._health(Evidence(objects, now), group, replicated, changes)
         shown = replace(shown, health=health.verdict if group.wanted else "stopped")
         state = self._state(shown, health)
-        self._was_healthy |= state in NO_PROBLEM
+        self._was_healthy |= state in SERVING
         self._displaced = displaced(objects, shown, self._displaced, service.standbys, now)
         return replace(shown, state=state, node_failure=explanation(self._displaced, shown, state == "down"))
 
@@ -510,7 +510,7 @@ def entries_between(old: Workload | None, new: Workload, now: Instant) -> Iterat
     old_cause = old.problem.check if old and old.problem else ""
     if new.problem is not None and cause and cause != old_cause:
         yield entry("problem", titled(new.problem))
-    if old is not None and old.state in ("down", "problem", "degraded") and new.state in (*NO_PROBLEM, "unknown"):
+    if old is not None and old.state in ("down", "problem", "degraded") and new.state in (*SERVING, "unknown"):
         yield entry(
             "recovered", f"{'healthy again: ' * (new.state == 'healthy')}{new.ready} of {new.wanted} pods are ready"
         )

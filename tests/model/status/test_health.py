@@ -222,3 +222,11 @@ def test_ready_pods_that_would_not_come_back_are_degraded(set_fields, claim_fiel
     [status], [watched] = report_of(evidence).workloads, watched_in(evidence)
     assert [issue.id for issue in status.issues] == [problem]
     assert {status.verdict, diagnose(evidence, stateful_set).health, watched.health, watched.state} == {"degraded"}
+
+
+def test_a_set_without_replicas_is_stopped():
+    evidence = evidence_of(running("db", "etcd:3", 0))
+    [status], [watched], result = report_of(evidence).workloads, watched_in(evidence), diagnosed(evidence)
+    [diagnosis] = result.diagnoses
+    assert {status.verdict, watched.state, diagnosis.verdict, diagnosis.health} == {"stopped"}
+    assert (result.exit_code, text_of(result)) == (0, "1 workload stopped: statefulset/db")

@@ -12,7 +12,7 @@ from typing import Final, Literal, get_args
 from quorate.kube import Obj
 from quorate.kube.budgets import is_healthy
 from quorate.kube.claims import CLAIMS
-from quorate.kube.objects import is_terminating, name_of, namespace_of, status_of
+from quorate.kube.objects import is_terminating, name_of, namespace_of, spec_of, status_of
 from quorate.kube.pod import claim_names, condition, is_ready, node_of
 from quorate.kube.stateful_sets import FROZEN
 from quorate.model.application import Application
@@ -28,15 +28,17 @@ from quorate.model.status.group import ELSEWHERE, TITLES, GroupStatus, MemberSta
 from quorate.model.status.missing_workloads import MissingWorkload
 from quorate.model.status.unfinished import CHANGE_UNFINISHED, UnfinishedChange, changes_of, has_leftover_partition
 from quorate.model.wording import some
-from quorate.model.workload import RESOURCES, Workload
+from quorate.model.workload import RESOURCES, Workload, with_template
 
 Trouble = Literal["split brain", "down", "degraded"]
-NoProblem = Literal["ready, members not asked", "healthy", "ready"]
+Serving = Literal["ready, members not asked", "healthy", "ready"]
 """healthy: the members say so. ready: it holds no data and has no queries, so readiness is all there is to know."""
-Verdict = Literal[Trouble, "unknown", NoProblem, "stopped"]
+NoProblem = Literal[Serving, "stopped"]
+Verdict = Literal[Trouble, "unknown", NoProblem]
 VERDICTS: tuple[Verdict, ...] = get_args(Verdict)
 """The worst first."""
 TROUBLE: tuple[Trouble, ...] = get_args(Trouble)
+SERVING: tuple[Serving, ...] = get_args(Serving)
 NO_PROBLEM: tuple[NoProblem, ...] = get_args(NoProblem)
 NOT_ASKED: Final = "ready, members not asked"
 
@@ -126,7 +128,7 @@ class Health:
         return self.verdict_of_ready_part
 
     @property
-    def verdict_of_ready_part(self) -> Literal["unknown", NoProblem]:
+    def verdict_of_ready_part(self) -> Literal["unknown", Serving]:
         """The verdict on one of its workloads or pods that has no problem of its own. Only a healthy whole has healthy parts."""
         if self.unknowns:
             return "unknown"
@@ -183,6 +185,11 @@ def health_of(evidence: Evidence, application: Application, standbys: Collection
 def health_of_missing(workload: MissingWorkload) -> Health:
     """Return the health of pods whose StatefulSet or Deployment is not in the evidence."""
     return Health(workload.application, None, doubts=(workload.doubt,) if workload.doubt else ())
+
+
+def is_stopped(obj: Obj) -> bool:
+    """Whether it is a stateful workload with 0 replicas. It has no members, and so no `Health`."""
+    return obj["kind"] in RESOURCES and spec_of(obj).get("replicas") == 0 and Workload(with_template(obj)).is_stateful
 
 
 def failed_lists(evidence: Evidence, namespace: str | None) -> list[UnreadResource]:

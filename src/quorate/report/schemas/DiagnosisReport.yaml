@@ -23,7 +23,7 @@ properties:
     items:
       properties:
         object: {ref: object}
-        verdict: {enum: [healthy, ready, "ready, members not asked", progressing, problem, unknown], description: "unknown: there are symptoms, but no cause was found."}
+        verdict: {enum: [healthy, ready, "ready, members not asked", stopped, progressing, problem, unknown], description: "unknown: there are symptoms, but no cause was found."}
         health: {ref: health, nullable: true, description: The verdict on its whole application. Null if it is not stateful.}
         causedBy: {ref: object, nullable: true, description: Another object in which the main cause lies.}
         headline: {type: string, description: The diagnosis in one sentence.}

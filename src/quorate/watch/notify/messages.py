@@ -11,7 +11,7 @@ from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.times import human_duration, time_text
 from quorate.model.finding import Finding
 from quorate.model.fix import ObjectRef
-from quorate.model.status.health import NO_PROBLEM
+from quorate.model.status.health import SERVING
 from quorate.model.wording import some
 from quorate.report.document import Code, Document, plain
 from quorate.report.formats import Formats
@@ -68,9 +68,7 @@ def _end(thread: Thread, situation: Situation, now: Instant) -> Instant:
     """Return when the workload recovered. Burn alerts keep firing for a while after that."""
     end = min(thread.quiet_since or now, (thread.calm_since if thread.outages else None) or now)
     w = situation.workload
-    return (
-        w.since if w and w.state in NO_PROBLEM and w.since and thread.outages and thread.since < w.since < end else end
-    )
+    return w.since if w and w.state in SERVING and w.since and thread.outages and thread.since < w.since < end else end
 
 
 def _subject(thread: Thread, situation: Situation) -> str:
