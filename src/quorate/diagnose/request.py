@@ -1,6 +1,6 @@
 """What a user wants diagnosed, and which cases that makes in the evidence."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 
 from quorate.diagnose.case import ASKED_FOR, Case
@@ -15,6 +15,7 @@ from quorate.diagnose.shared_causes import SharedCause, by_importance, shared_ca
 from quorate.diagnose.target import UnreadTargetError, check_namespace, everything, hint_for, identify, resolve
 from quorate.diagnose.workload import ALONE, KINDS
 from quorate.kube import Obj
+from quorate.kube.claims import CLAIMS
 from quorate.kube.objects import WORKLOADS, name_of, uid_of
 from quorate.model.evidence import Evidence, UnreadResource
 from quorate.model.finding import Finding
@@ -23,6 +24,7 @@ from quorate.model.not_judged import exit_code
 from quorate.model.status.answers import Answers
 from quorate.model.status.health import failed_lists
 from quorate.model.target import Target, TargetError
+from quorate.model.wording import plural, some
 from quorate.software.log_phrases import Phrase
 
 MAX_CALLERS = 5
@@ -109,6 +111,7 @@ class DiagnosisResult:
     node      the state of the node, if the request is about one
     is_blind  whether no pods were read and nothing else is wrong, which says nothing about the cluster
     failed    the lists that may hide a problem, if the request is about all objects
+    unused_claims   the names of the PVCs, if there is no pod or workload to diagnose
     """
 
     evidence: Evidence
@@ -117,6 +120,7 @@ class DiagnosisResult:
     node: NodeSummary | None = None
     is_blind: bool = False
     failed: tuple[UnreadResource, ...] = ()
+    unused_claims: tuple[str, ...] = ()
 
     @property
     def exit_code(self) -> int:
@@ -168,7 +172,20 @@ def diagnose_evidence(
     is_blind = is_blind and not evidence.was_read("pods", request.namespace)
     is_about_all = all(target.kind == "Namespace" for target in targets)
     failed = failed_lists(evidence, request.namespace) if is_about_all else []
-    return DiagnosisResult(evidence, tuple(diagnoses), requests, node, is_blind, tuple(failed))
+    unused = _claims_without_pods(evidence, request.namespace) if not diagnoses else ()
+    return DiagnosisResult(evidence, tuple(diagnoses), requests, node, is_blind, tuple(failed), unused)
+
+
+def _claims_without_pods(evidence: Evidence, namespace: str | None) -> tuple[str, ...]:
+    """Return the names of the PVCs in a namespace that is known to have no pods."""
+    if evidence.list("pods", namespace) or not evidence.was_read("pods", namespace):
+        return ()
+    return tuple(map(name_of, evidence.list(CLAIMS, namespace)))
+
+
+def claims_text(names: Sequence[str]) -> str:
+    """Return e.g. "2 PVCs that no pod uses: data-db-0 and data-db-1"."""
+    return f"{plural(len(names), 'PVC')} that no pod uses: {some(names)}"
 
 
 def _beside(cases: list[Case], request: DiagnosisRequest) -> list[Diagnosis]:
@@ -222,4 +239,6 @@ def _nothing(evidence: Evidence, namespace: str | None) -> TargetError:
             )
         return UnreadTargetError(f"{evidence.source}: listing {', '.join(unread)}{where}: {message}{hint_for(message)}")
     check_namespace(evidence, namespace)
+    if unused := _claims_without_pods(evidence, namespace):
+        return TargetError(f"{evidence.source}: there is nothing to diagnose{where}, only {claims_text(unused)}")
     return TargetError(f"{evidence.source}: there is nothing to diagnose{where}: no workloads, pods or PVCs")

@@ -16,6 +16,7 @@ from quorate.model.evidence import UnreadResource
 from quorate.model.pod_owner import POD_NAME
 from quorate.model.status.answers import Answer
 from quorate.model.status.health import NO_PROBLEM, NOT_ASKED, TROUBLE
+from quorate.model.target import TargetError
 from quorate.watch.metrics import health_metrics
 from quorate.watch.monitor import RESOURCES, Monitor
 from quorate.watch.polling import ids_of
@@ -230,3 +231,14 @@ def test_a_set_without_replicas_is_stopped():
     [diagnosis] = result.diagnoses
     assert {status.verdict, watched.state, diagnosis.verdict, diagnosis.health} == {"stopped"}
     assert (result.exit_code, text_of(result)) == (0, "1 workload stopped: statefulset/db")
+
+
+def test_the_claims_of_a_deleted_set_are_named():
+    meta = {"name": "data-db-0", "namespace": "prod"}
+    claim = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta, "status": {"phase": "Bound"}}
+    namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "prod"}}
+    result = diagnosed(evidence_of([namespace, claim]))
+    assert text_of(result) == "There are no workloads or pods here, only 1 PVC that no pod uses: data-db-0"
+    assert result.exit_code == 0
+    with pytest.raises(TargetError, match="only 1 PVC that no pod uses"):
+        diagnosed(evidence_of([claim], read=frozenset({"pods", "persistentvolumeclaims"})))

@@ -10,7 +10,7 @@ from quorate.diagnose.logs.digest import FoldedLog
 from quorate.diagnose.members import NOT_ASKED
 from quorate.diagnose.playbook_run import PlaybookRun
 from quorate.diagnose.report.data import report
-from quorate.diagnose.request import DiagnosisResult
+from quorate.diagnose.request import DiagnosisResult, claims_text
 from quorate.diagnose.shared_causes import SHARED_KINDS, SharedCause, by_importance, independent
 from quorate.diagnose.workload import KINDS, OTHERS
 from quorate.kube.clock import SECOND, Instant
@@ -83,7 +83,7 @@ def incident_report(result: DiagnosisResult, view: View) -> Document:
         fold: Fold = "closed" if number else "open"
         sections.append(replace(section, blocks=[*section.blocks, *unread], fold=fold))
     blocks = [
-        *([_counts(diagnoses)] if diagnoses else nothing_found(result.is_blind)),
+        *([_counts(diagnoses)] if diagnoses else nothing_found(result)),
         Paragraph(result.node.message if result.node else ""),
         *_failures(result),
         *notes(evidence.remarks, ()),
@@ -154,9 +154,11 @@ def overview(
         yield from code([_command(others[0], view)])
 
 
-def nothing_found(is_blind: bool) -> list[Block]:
-    """Return what is shown if there is no object. `is_blind`: what was read cannot show any."""
-    if not is_blind:
+def nothing_found(result: DiagnosisResult) -> list[Block]:
+    """Return what is shown if there is no object to diagnose."""
+    if result.unused_claims:
+        return [Paragraph(f"There are no workloads or pods here, only {claims_text(result.unused_claims)}")]
+    if not result.is_blind:
         return [Paragraph("There are no workloads, pods or PVCs here: use -n for another namespace, or -A for all")]
     text = "Unknown: the input has no workloads, pods or PVCs. Send more, such as the output of:"
     return [Paragraph(text), *code(["kubectl get all,pvc,events -n <namespace>"])]
@@ -401,9 +403,7 @@ def diagnosis_formats(result: DiagnosisResult, view: View | None = None, warning
     def document(format: str) -> Document:
         if format != "text":
             return incident_report(result, shown)
-        blocks = (
-            overview(diagnoses, shown, result.shared, about) if diagnoses or about else nothing_found(result.is_blind)
-        )
+        blocks = overview(diagnoses, shown, result.shared, about) if diagnoses or about else nothing_found(result)
         assumed = shown.simulated  # the first remark then says what was assumed
         return Document(
             "",
