@@ -72,6 +72,7 @@ def diagnose_input(
         full=request.book is not None or request.is_alert,
         simulated=not (given.is_live or given.dump_paths),
         arguments=tuple(replace(given, namespace=None, everywhere=False).arguments(targets=False)),
+        target=request.targets[0][0] if len(request.targets) == 1 else None,
     )
     return DiagnosisReport(result, diagnosis_formats(result, view, request.warnings))
 

@@ -32,13 +32,18 @@ def cluster():
     return cluster
 
 
+def dump_of(cluster, folder):
+    objects = cluster.world.store.objects
+    items = [obj for resource in objects.resources() for obj in objects.list(resource)]
+    dump = folder / "dump.json"
+    dump.write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
+    return dump
+
+
 @pytest.fixture
 def reports(cluster, tmp_path):
     def of_dump(selection="by name"):
-        objects = cluster.world.store.objects
-        items = [obj for resource in objects.resources() for obj in objects.list(resource)]
-        dump = tmp_path / "dump.json"
-        dump.write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
+        dump = dump_of(cluster, tmp_path)
         targets, options = SELECTIONS[selection]
         return [command(*targets, dump=dump, **options) for command in (quorate.status, quorate.diagnose)]
 
@@ -86,6 +91,15 @@ def test_a_drain_is_unfinished_until_its_node_is_uncordoned(cluster, reports, se
     assert_resumed_by(reports(selection), f"quorate drain resume {node}")
     cluster.client.patch("nodes", "", node, {"spec": {"unschedulable": None}})
     assert not any(report.findings for report in reports(selection))
+
+
+def test_the_diagnosis_of_a_drained_node_does_not_lead_to_itself(cluster, tmp_path):
+    node = cluster.world.get("pods", NAMESPACE, "db-0")["spec"]["nodeName"]
+    begun = drain.Record((node,), time_text(cluster.world.now), drain.DrainOptions())
+    cluster.client.patch("nodes", "", node, drain.cordon(cluster.world.get("nodes", "", node), begun).action.body)
+    text = quorate.diagnose(f"node/{node}", dump=dump_of(cluster, tmp_path)).render("text")
+    assert f"quorate drain resume {node}" in text
+    assert "quorate diagnose node/" not in text
 
 
 def test_a_live_rehearsal_has_left_a_change(cluster, reports):

@@ -20,6 +20,7 @@ from quorate.model.evidence import UnreadResource
 from quorate.model.kubectl import shell_lines
 from quorate.model.not_judged import shown_name
 from quorate.model.status.health import NO_PROBLEM, failure_text
+from quorate.model.target import Target
 from quorate.model.unknown_fields import readable
 from quorate.model.wording import plural, some
 from quorate.report.coverage import not_judged_sections
@@ -63,6 +64,7 @@ class View:
     live      `--fix` can reach the cluster, so it is offered
     simulated manifests were diagnosed in a simulated cluster
     arguments the words that give a further command the same input
+    target    the only object that the user named, so a further command does not name it again
     """
 
     one: bool = False
@@ -71,6 +73,7 @@ class View:
     live: bool = False
     simulated: bool = False
     arguments: tuple[str, ...] = ()
+    target: Target | None = None
 
 
 def incident_report(result: DiagnosisResult, view: View) -> Document:
@@ -149,9 +152,14 @@ def overview(
     if not verbose and any(d.findings for d in detailed):
         yield from (Gap(), Paragraph("-v shows all evidence, every step of the playbook, and the timeline", "dim"))
     yield from _healthy([d for d in diagnoses if d not in shown], "other " if shown else "")
-    if not verbose and (others := [d for d in causes if d not in detailed] or dependents):
+    undetailed = [*(d for d in causes if d not in detailed), *dependents]
+    if not verbose and (others := [d for d in undetailed if not _is_named(d, view.target)]):
         yield Paragraph("Diagnose the next one (-v shows all):", "dim")
         yield from code([_command(others[0], view)])
+
+
+def _is_named(diagnosis: Diagnosis, target: Target | None) -> bool:
+    return target is not None and target.name == diagnosis.name and target.kind in ("", diagnosis.kind)
 
 
 def nothing_found(result: DiagnosisResult) -> list[Block]:
