@@ -57,6 +57,15 @@ def test_a_member_that_does_not_serve_uses_up_the_tolerance(group, outcome, prob
     assert (found["problems"], found["can_lose"]) == ({problem: ["etcd-2"]}, 0)
 
 
+@pytest.mark.parametrize(("outcome", "can_lose"), [("unreachable", 0), ("denied", None)])
+def test_a_member_that_is_unreachable_and_not_ready_uses_up_the_tolerance(outcome, can_lose):
+    recording = load("etcd/healthy")
+    recording["pods"] = {pod: {**seen, "ready": pod != "etcd-2"} for pod, seen in recording["pods"].items()}
+    given = (leader(), follower(), Answer(outcome))
+    answers = {(NAMESPACE, name): [answer] for name, answer in zip(NAMES, given, strict=True)}
+    assert GroupStatus(replay(recording)[1], answers).can_lose == can_lose
+
+
 def test_without_any_answer_nothing_is_claimed(group):
     status = group(*[Answer("forbidden")] * 3)
     assert (status.writable, status.can_lose, status.leaders, status.problems) == (None, None, (), ())

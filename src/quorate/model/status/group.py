@@ -13,6 +13,7 @@ from typing import Literal
 
 from quorate.kube import Obj
 from quorate.kube.objects import name_of, status_of
+from quorate.kube.pod import is_ready
 from quorate.model.application import Application
 from quorate.model.replication import Member, majority
 from quorate.model.status.answers import DOWN, Answer, Answers, Source
@@ -92,6 +93,12 @@ class MemberStatus:
     @property
     def is_unknown(self) -> bool:
         return self.state is None and not self.is_down
+
+    @property
+    def is_silent(self) -> bool:
+        """Whether it has not answered in time, or is unreachable and not ready, as on a failed node."""
+        is_unready = self.pod is not None and not is_ready(self.pod)
+        return self.answer.outcome == "timeout" or (self.answer.outcome == "unreachable" and is_unready)
 
     @property
     def gaps(self) -> tuple[str, ...]:
@@ -314,8 +321,8 @@ class GroupStatus:
             return None
         if self.writable is False or not (self.application.has_failover or are_alike):
             return 0 if self._states or self.writable is False else None
-        # A member that does not answer in time is of no use in a failover. Other failures are ours, not the member's.
-        if self.writable is None or any(m.in_sync is None and m.answer.outcome != "timeout" for m in self.members):
+        # A silent member is of no use in a failover. Other failures are ours, not the member's.
+        if self.writable is None or any(m.in_sync is None and not m.is_silent for m in self.members):
             return None
         good = {m: state for m, state in self._states.items() if m.in_sync}
         rules = self.application.rules
