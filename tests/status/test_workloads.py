@@ -1,13 +1,17 @@
 """The verdict of a workload."""
 
+from dataclasses import replace
+
 import pytest
 from tests.recorded_members import load, replay
-from tests.status.reports import evidence_of, report_of, running
+from tests.status.reports import DUMP, evidence_of, report_of, running
 
+from quorate.model.command import RequestOptions, naming_cluster
 from quorate.model.evidence import UnreadResource
 from quorate.model.measurements import VolumeStats
 from quorate.model.status.answers import Answer
 from quorate.software.queries import MemberState
+from quorate.status.report import StatusReport
 from quorate.status.screen import status_formats
 
 CACHE = {"image": "memcached:1", "data": False}
@@ -92,3 +96,14 @@ def test_the_use_of_a_node_s_disk_is_not_shown_as_that_of_the_pvc(capacity, show
     usage = {("prod", "data-db-0"): VolumeStats(capacity / 2, capacity / 2, capacity)}
     report = report_of(evidence_of([*running("db", "etcd:3"), claim], volume_stats=usage))
     assert shown in status_formats(report).render("text")
+
+
+@pytest.mark.parametrize("format", ["text", "json"])
+def test_an_administrator_grants_the_queries_without_impersonation(format):
+    refused = {key: [Answer("forbidden", detail='User "bob" cannot create resource')] for key in answers()}
+    reading = report_of(evidence_of(running("db", "etcd:3"), answers=refused)).reading
+    given = replace(DUMP, context="east", request_options=RequestOptions("bob", ("team",)))
+    with naming_cluster(given.named_cluster):
+        text = status_formats(StatusReport(given, reading)).render(format)
+    assert "administrator" in text and "kubectl --context east create role " in text
+    assert "--user=bob" in text and "--as" not in text

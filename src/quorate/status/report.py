@@ -1,7 +1,7 @@
 """The status of all selected workloads: its summary, what is unknown, its exit code, and its JSON."""
 
 from collections import Counter, defaultdict
-from collections.abc import Hashable, Iterator
+from collections.abc import Hashable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
@@ -11,7 +11,7 @@ from quorate.inputs.given import Input
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.kube.times import optional_time_text, time_text
-from quorate.model.command import Command, Document, kubectl, placeholder
+from quorate.model.command import NO_OPTIONS, Command, Document, KubeconfigOptions, kubectl, naming_cluster, placeholder
 from quorate.model.evidence import FORBIDDEN
 from quorate.model.finding import Finding, Observed
 from quorate.model.fix import ObjectRef
@@ -27,7 +27,10 @@ from quorate.status.workloads import PlacedMember, WorkloadStatus
 ROLE = "quorate-status"
 OWN_QUERIES = "Write queries for it, and pass their folder with --software-dir: see docs/guides/status.md."
 ADVICE = {
-    "forbidden": "Queries need get and create on pods/exec and pods/portforward. These let you run any command in the pods.",
+    "forbidden": (
+        "Queries need get and create on pods/exec and pods/portforward. These let you run any command in the pods. "
+        "An administrator can grant them:"
+    ),
     "denied": "Queries use the credentials that the container has. Check that its password is current; -v shows the query.",
     "missing-tool": OWN_QUERIES,
     "unreadable": "Run the query that -v shows, to see the whole answer.",
@@ -44,7 +47,7 @@ class Unknown:
 
     reason: str
     advice: str = ""
-    commands: tuple[Command, ...] = field(default=(), compare=False)
+    commands: tuple[str, ...] = field(default=(), compare=False)
 
 
 class StatusReport:
@@ -163,7 +166,8 @@ class StatusReport:
         answer, namespace = member.status.answer, workload.ref.namespace
         yield from map(Unknown, member.status.gaps)
         if answer.outcome == "forbidden":
-            yield Unknown(OUTCOMES["forbidden"], ADVICE["forbidden"], _grant(namespace, answer.detail))
+            commands = _for_administrator(_grant(namespace, answer.detail), self.given.named_cluster)
+            yield Unknown(OUTCOMES["forbidden"], ADVICE["forbidden"], commands)
         elif answer.outcome == "not-asked" and not workload.has_queries:
             yield Unknown("no queries for this software, so only readiness is known", OWN_QUERIES)
         elif answer.outcome == "not-asked" and not self.given.query_members and self.given.is_live:
@@ -229,7 +233,7 @@ class StatusReport:
     def data(self, verbose: bool) -> Obj:
         """Return the fields of schemas/StatusReport.yaml."""
         unknowns = [
-            {"about": names, "reason": u.reason, "advice": u.advice, "commands": [*map(str, u.commands)]}
+            {"about": names, "reason": u.reason, "advice": u.advice, "commands": [*u.commands]}
             for u, names in self.unknowns.items()
         ]
         queries = [{"command": str(command), "what": what} for command, what in self.queries] if verbose else None
@@ -286,6 +290,12 @@ def _grant(namespace: str, refusal: str) -> tuple[Command, ...]:
         kubectl("create", "role", ROLE, verb="get,create", resource="pods/exec,pods/portforward", n=namespace),
         kubectl("create", "rolebinding", ROLE, role=ROLE, user=user, n=namespace),
     )
+
+
+def _for_administrator(commands: Iterable[Command], cluster: KubeconfigOptions) -> tuple[str, ...]:
+    """Return their text without --as: a user cannot grant a permission that they lack."""
+    with naming_cluster(replace(cluster, request=NO_OPTIONS)):
+        return tuple(map(str, commands))
 
 
 def _as_command(request: Request, namespace: str, pod: str) -> Command:
