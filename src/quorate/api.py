@@ -108,6 +108,7 @@ def audit(
     base: str | Path = "",
     fail_on: Literal["error", "warning", "note", "never"] = "error",
     jobs: int = 1,
+    exec: bool = True,
     **options: Unpack[InputOptions],
 ) -> Result:
     """Find misconfigurations that cause outages or data loss, as `quorate audit` does.
@@ -115,6 +116,7 @@ def audit(
     `inputs` are paths of manifests, and objects such as "statefulset/db". Without a path or a `dump`, the cluster of the
     kubeconfig is read. `checks` and `skip` take IDs of checks. `jobs` above 1 starts worker processes.
     With a `base` (a Git revision, a path or "cluster"), only what the change from it does is reported.
+    With `exec`, the members in a cluster are queried before a fix that restarts their pods is given.
     Raises QuorateError if the input cannot be used.
 
     Examples:
@@ -132,7 +134,7 @@ def audit(
         workers(jobs),
     ):
         report = audit_input(
-            given,
+            replace(given, query_members=exec),
             checks=_many(checks),
             skip=_many(skip),
             config=_path(config),

@@ -23,7 +23,7 @@ CNPG = {"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": "etcd"
 def printed_fix(objects: list[Obj], check: str = SPREAD) -> str:
     given = cluster(objects)
     (suspected,) = detected(given, check)
-    found = _judged(Candidate(suspected, scopes_of(given)[0]), Simulated("it stops"))
+    found = _judged(Candidate(suspected, scopes_of(given)[0]), Simulated("it stops"), given)
     assert found is not None
     return as_text(found, Report(result(found, kind="cluster"), writers=writers_of([found], given)))
 

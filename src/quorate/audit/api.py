@@ -8,7 +8,7 @@ from typing import Literal
 
 from quorate.audit.baseline import baseline_of, with_baseline
 from quorate.audit.configuration import configured
-from quorate.audit.engine import AuditResult, audit, combined, ignore_progress
+from quorate.audit.engine import Ask, AuditResult, audit, combined, ignore_progress
 from quorate.audit.report import Report, subject_of, writers_of
 from quorate.audit.selection import check_selection, limited, relevant
 from quorate.audit.simulations import CachingSimulator
@@ -58,7 +58,8 @@ def audit_input(
     def audit_all(environments: Sequence[Evidence]) -> list[AuditResult]:
         # The cluster is named for commands within the sentences of a fix, which are not cached.
         with naming_cluster(given.named_cluster), given.images_of(limited(given, environments)) as own:
-            results = zip(own, audit_each(own, chosen, configuration, None, on_progress, known), strict=True)
+            audited = audit_each(own, chosen, configuration, None, on_progress, known, ask=_asking(given))
+            results = zip(own, audited, strict=True)
         return [replace(r, not_judged=relevant(given, evidence, r.not_judged)) for evidence, r in results]
 
     if given.base:
@@ -103,6 +104,15 @@ def audit_input(
     )
 
 
+def _asking(given: Input) -> Ask | None:
+    """Return what queries the members; None if the input has none that may be queried."""
+    if not (given.is_live and given.query_members):
+        return None
+    from quorate.sources.members import Members
+
+    return replace(Members.of(given.cluster), retries_timeouts=True).ask
+
+
 def run_audit(
     given: Evidence | Sequence[Evidence],
     checks: Sequence[Check] | None = None,
@@ -127,6 +137,7 @@ def audit_each(
     on_progress: Callable[[str], None] = ignore_progress,
     baseline: Baseline | None = None,
     is_shown: bool = True,
+    ask: Ask | None = None,
 ) -> list[AuditResult]:
     """Return a result for each environment. They share the workers, and through the cache their simulations.
 
@@ -145,7 +156,8 @@ def audit_each(
             try:
                 key = cache_key(ACCEPTED, str(Path.cwd()), given.source, given.environment, repr(given.kubernetes))
                 given.cache[ACCEPTED] = load_as(set[str], key) or set()
-                result = audit(given, checks, partial(CachingSimulator, calibration, given.kubernetes), mapper, tell)
+                new_simulator = partial(CachingSimulator, calibration, given.kubernetes)
+                result = audit(given, checks, new_simulator, mapper, tell, ask)
                 store_value(key, given.cache[ACCEPTED])
                 result = result if configuration is None else configured(result, given, configuration)
                 findings: Sequence[Finding] = result.findings

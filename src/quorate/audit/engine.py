@@ -1,7 +1,7 @@
 """The main path of an audit: detect, simulate, judge."""
 
 import re
-from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence, Set
+from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, field, replace
 from functools import partial
 from itertools import chain
@@ -21,9 +21,17 @@ from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors
 from quorate.kube.objects import spec_of, without
 from quorate.kube.patch.json_patch import apply_merge_patch
+from quorate.model.application import Application
 from quorate.model.command import Command
-from quorate.model.discovery import MAX_MEMBERS, judged_workload, not_judged_in, not_judged_workload, written_ref
-from quorate.model.disruption import restarts_pods
+from quorate.model.discovery import (
+    MAX_MEMBERS,
+    application_of,
+    judged_workload,
+    not_judged_in,
+    not_judged_workload,
+    written_ref,
+)
+from quorate.model.disruption import disruptions_in, restarts_pods
 from quorate.model.evidence import UNREFERENCED, Evidence
 from quorate.model.finding import (
     SEVERITIES,
@@ -36,7 +44,7 @@ from quorate.model.finding import (
     is_at_least,
     mildest,
 )
-from quorate.model.fix import Create, Edit, Fix, ObjectRef, Patch, apply_actions
+from quorate.model.fix import Create, Edit, Fix, ObjectRef, Patch, apply_actions, with_effects
 from quorate.model.gate import gate
 from quorate.model.manifests import shown_place
 from quorate.model.not_judged import (
@@ -50,6 +58,7 @@ from quorate.model.not_judged import (
     unexpected,
 )
 from quorate.model.operators.fixes import for_resource
+from quorate.model.status.answers import Answers
 from quorate.model.workload import REHEARSED
 
 # The result of an audit, and the places of its findings.
@@ -228,6 +237,10 @@ MAX_SIMULATED_PODS = 100
 """Pods per application. The time of a drill grows faster than their number."""
 
 
+Ask = Callable[[Sequence[Application]], Answers]
+"""Queries the members of these applications."""
+
+
 def ignore_progress(message: str) -> None:
     """The default of `on_progress`."""
 
@@ -238,8 +251,12 @@ def audit(
     new_simulator: Callable[[], Simulator],
     mapper: Mapper = map,
     on_progress: Callable[[str], None] = ignore_progress,
+    ask: Ask | None = None,
 ) -> AuditResult:
-    """Run the checks, and simulate what they find. `new_simulator` must be picklable."""
+    """Run the checks, and simulate what they find. `new_simulator` must be picklable.
+
+    With `ask`, the answers of the members decide whether a fix may restart their pods.
+    """
     skipped = {c.id: NEEDS_CLUSTER for c in checks if c.live and not given.is_live}
     skipped |= {c.id: NEEDS_MANIFESTS for c in checks if c.only_manifests and given.is_live}
     checks = [c for c in checks if c.id not in skipped]
@@ -261,7 +278,9 @@ def audit(
             else:
                 candidates.setdefault(found.key, Candidate(_within_size_limit(found, scope), scope))
     proofs = simulate_all(list(candidates.values()), new_simulator, mapper, on_progress)
-    proven = {key: f for key, s in candidates.items() if (f := _judged(s, proofs[key])) is not None}
+    harmful = {key: one for key, one in candidates.items() if not _is_refuted(one.finding, proofs[key])}
+    answered = _with_answers(given, harmful.values(), ask) if ask else given
+    proven = {key: _judged(one, proofs[key], answered) for key, one in harmful.items()}
     explained = {(check, f.workload) for f in proven.values() if f.proof.kind == "simulated" for check in f.explains}
     proven = {key: f for key, f in proven.items() if (f.check, f.workload) not in explained}
     findings = list(proven.values())
@@ -361,14 +380,32 @@ def _within_size_limit(finding: Finding, scope: Scope) -> Finding:
     )
 
 
-def _judged(candidate: Candidate, proof: Proof) -> Finding | None:
-    """Give a finding the severity that its proof supports; None if it does no harm."""
+def _is_refuted(finding: Finding, proof: Proof) -> bool:
+    return isinstance(proof, Simulated) and proof.is_harmless and finding.if_refuted is None
+
+
+def _is_gated(candidate: Candidate) -> bool:
+    """Whether its fix is for running pods, and is not left to their operator."""
+    workload = candidate.scope.workload(candidate.finding.workload)
+    is_left_to_operator = workload is not None and workload.operator and candidate.finding.fix.edits
+    return candidate.scope.is_live and not is_left_to_operator
+
+
+def _with_answers(given: Evidence, candidates: Iterable[Candidate], ask: Ask) -> Evidence:
+    """Return the evidence with the answers of the applications whose pods a fix takes down. No other is asked."""
+    fixes = (candidate.finding.fix for candidate in candidates if _is_gated(candidate))
+    disruptions = (one for fix in fixes for one in disruptions_in(given, with_effects(fix.actions)))
+    pods = (pod for disruption in disruptions for pod in disruption.pods)
+    applications = list(dict.fromkeys(filter(None, (application_of(given, pod) for pod in pods))))
+    return replace(given, answers=ask(applications)) if applications else given
+
+
+def _judged(candidate: Candidate, proof: Proof, answered: Evidence) -> Finding:
+    """Give a finding the severity that its proof supports. `answered` is the evidence for the gate."""
     finding, scope = candidate.finding, candidate.scope
     # What a change does to data is often a documented fact, which no simulation can add to.
     supported: Severity = "error" if check_named(finding.check).compares and isinstance(proof, Observed) else "warning"
     if isinstance(proof, Simulated):
-        if proof.is_harmless and finding.if_refuted is None:
-            return None
         supported = "note" if proof.is_harmless else proof.at_most
         proof = replace(proof, text=without_counts(proof.text), detail=without_counts(proof.detail))
         finding = replace(finding, message=proof.harm or finding.message)
@@ -386,8 +423,7 @@ def _judged(candidate: Candidate, proof: Proof) -> Finding | None:
         )
     edits = {id(change): _as_written(change, finding, place, given) for change in finding.fix.edits}
     fix = replace(finding.fix, steps=tuple(edits.get(id(step), step) for step in finding.fix.steps))
-    is_left_to_operator = workload is not None and workload.operator and fix.edits
-    fix = _gated(fix, scope) if scope.is_live and not is_left_to_operator else fix
+    fix = _gated(fix, scope, answered) if _is_gated(replace(candidate, finding=finding)) else fix
     if workload is not None and workload.operator and workload.operator_entry is None:
         # What an unknown operator does in a failure is not simulated.
         severity = mildest(severity, "warning")
@@ -407,9 +443,9 @@ def _why_not_deployed(given: Evidence, place: str) -> str:
     return f"{given.environment} looks like a local development cluster" if given.environment in ON_ONE_MACHINE else ""
 
 
-def _gated(fix: Fix, scope: Scope) -> Fix:
+def _gated(fix: Fix, scope: Scope, answered: Evidence) -> Fix:
     """Withhold the actions of a fix that would cost quorum or data now, and name an outage that no order avoids."""
-    decision = gate(scope.evidence, fix.actions)
+    decision = gate(answered, fix.actions)
     restarted = (scope.workload(change.ref) for change in fix.edits if restarts_pods(change, change.new))
     danger = next((text for workload in filter(None, restarted) if (text := _restart_danger(workload, fix))), "")
     reason = danger or ". ".join(filter(None, (decision.reason, decision.remediation)))

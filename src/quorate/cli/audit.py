@@ -12,6 +12,7 @@ from quorate.cli.options import (
     baseline_options,
     cache_option,
     config_option,
+    exec_option,
     images_option,
     kubernetes_option,
     output_option,
@@ -70,6 +71,7 @@ def _check_ids(_: Typed) -> list[str]:
     config_option,
     kubernetes_option,
     images_option,
+    exec_option("query_members", default=True),
     prometheus_option("for alerting rules and volume growth"),
     option("--alertmanager", metavar="URL", help="Alertmanager, for its routes. Token: $ALERTMANAGER_TOKEN."),
 )

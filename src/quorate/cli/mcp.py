@@ -29,7 +29,7 @@ Exit code: 0 the assistant has disconnected, 2 an error.
     "--exec/--no-exec",
     "query_members",
     default=False,
-    help="Let the tool status run its fixed, read-only queries in pods. Not related to --allow-exec.",
+    help="Let the tools status and audit run fixed, read-only queries in pods. Not related to --allow-exec.",
 )
 @input_options(prefer_paths=True)
 def mcp(given: Input) -> int:
