@@ -16,7 +16,16 @@ from quorate.model.evidence import Evidence
 from quorate.model.measurements import VolumeStats
 from quorate.model.status.calls import status_section
 from quorate.model.status.group import MemberStatus
-from quorate.model.status.health import Issue, Verdict, has_failed_node, health_of, stopped_monitors
+from quorate.model.status.health import (
+    Health,
+    Issue,
+    Verdict,
+    has_failed_node,
+    health_of,
+    health_of_missing,
+    stopped_monitors,
+)
+from quorate.model.status.missing_workloads import missing_workloads
 from quorate.model.status.unfinished import UnfinishedChange
 
 
@@ -61,12 +70,19 @@ class PlacedMember:
         return Volume(name, str(size), storage_class_name(claim), stats)
 
 
+def _health_of(workload: AuditedWorkload, evidence: Evidence) -> Health | None:
+    if workload.application:
+        return health_of(evidence, workload.application)
+    missing = missing_workloads(evidence, workload.namespace).get(workload.ref)
+    return health_of_missing(missing) if missing else None
+
+
 class WorkloadStatus:
     """An application, under the name of its first workload. `group` is None at 0 replicas, and if `workload.problem` says why."""
 
     def __init__(self, workload: AuditedWorkload, evidence: Evidence) -> None:
         self.workload, self.ref, self._evidence = workload, workload.written, evidence
-        self._health = health_of(evidence, workload.application) if workload.application else None
+        self._health = _health_of(workload, evidence)
         self.group = self._health.group if self._health else None
         self.members = tuple(PlacedMember(member, evidence) for member in (self.group.members if self.group else ()))
         self.software = workload.recognised.software

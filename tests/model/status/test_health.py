@@ -17,6 +17,7 @@ from quorate.model.pod_owner import POD_NAME
 from quorate.model.status.answers import Answer
 from quorate.model.status.health import NO_PROBLEM, NOT_ASKED, TROUBLE
 from quorate.model.target import TargetError
+from quorate.status.screen import status_formats
 from quorate.watch.metrics import health_metrics
 from quorate.watch.monitor import RESOURCES, Monitor
 from quorate.watch.polling import ids_of
@@ -165,6 +166,15 @@ def test_members_whose_stateful_set_was_deleted_are_unknown():
     assert (report.exit_code, result.exit_code) == (2, 2)
     assert "statefulset/db does not exist" in text_of(result)
     assert "statefulset/db does not exist" in next(iter(report.unknowns)).reason
+
+
+def test_an_unready_member_without_its_stateful_set_is_a_problem():
+    pods = orphans("etcd:3")
+    pods[2]["status"]["conditions"] = [{"type": "Ready", "status": "False"}]
+    evidence = evidence_of(pods)
+    report, [watched] = report_of(evidence), watched_in(evidence)
+    assert {report.workloads[0].verdict, watched.health, diagnose(evidence, pods[2]).health} == {"degraded"}
+    assert "not ready (db-2)" in status_formats(report).render("text")
 
 
 def test_stateless_orphans_and_bare_pods_are_no_alarm():

@@ -184,7 +184,9 @@ def health_of(evidence: Evidence, application: Application, standbys: Collection
 
 def health_of_missing(workload: MissingWorkload) -> Health:
     """Return the health of pods whose StatefulSet or Deployment is not in the evidence."""
-    return Health(workload.application, None, doubts=(workload.doubt,) if workload.doubt else ())
+    unready = tuple(name_of(pod) for pod in workload.pods if status_of(pod) and not is_healthy(pod))
+    observed = (Issue("not-ready", unready, ""),) if unready else ()
+    return Health(workload.application, None, observed, (workload.doubt,) if workload.doubt else ())
 
 
 def is_stopped(obj: Obj) -> bool:
