@@ -18,9 +18,10 @@ from quorate.model.wording import amount_text, some
 from quorate.monitoring.slo.objective import Needs
 
 State = Literal["down", "problem", "degraded", "unknown", "changing", NoProblem]
-"""The worst first. down: too few pods are ready, or its group is split or refuses writes. problem: it is available, but the
-diagnosis has found a cause or an alert fires. degraded: a pod is missing, or its `Health` has a problem. unknown: its pods are
-ready, but queries fail. changing: it starts, scales up or is updated. stopped: scaled to 0. The others are its `Health`."""
+"""The worst first. down: too few pods are ready, or its group is split or refuses writes. problem: it is available, but
+the diagnosis has found a cause or an alert fires. degraded: a pod is missing, or its `Health` has a problem. unknown:
+its pods are ready, but queries fail. changing: it starts, scales up or is updated. stopped: scaled to 0. The others are
+its `Health`."""
 MemberState = Literal["ready", "not-ready", "pending", "terminating", "missing"]
 AlertSeverity = Literal["critical", "warning", "info"]
 """critical: a page; the others: a ticket."""
