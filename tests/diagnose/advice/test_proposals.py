@@ -1,5 +1,6 @@
 """A disruptive sentence is printed with its actions, or replaced by the reason and what to do instead."""
 
+import re
 from pathlib import Path
 from typing import get_args
 
@@ -72,7 +73,12 @@ def test_a_replica_is_not_rebuilt_from_an_empty_primary(new: int, tmp_path: Path
     database.crash(database.pods[1], example("system identifier differs"))
     title = advice_of(database, tmp_path).title
     assert ("db-0 may have started empty" in title) == (new == 0)
-    assert ("Build the others again" in title) == (new == 1)
+    assert ("build this member again" in title) == (new == 1)
+
+
+def test_a_rebuild_is_worded_for_the_member_that_the_gate_has_judged() -> None:
+    sentences = [phrase.advised_steps.get("rebuild", "") for phrase in built_in()]
+    assert not [text for text in sentences if re.search(r"(?i)\b(?:let|build) the others\b", text)]
 
 
 @pytest.mark.parametrize("operation", sorted(set(get_args(Operation)) - {"orphan"}))

@@ -2,8 +2,10 @@
 
 import pytest
 from tests.diagnose.databases import ETCD, GALERA, PATRONI, STREAMING, Database
-from tests.diagnose.small_cluster import EARLIER, runs
+from tests.diagnose.small_cluster import EARLIER, NOW, runs
 
+from quorate.kube.clock import DAY, MINUTE, Duration
+from quorate.kube.times import parse_time, time_text
 from quorate.model.fix import Delete, Manual, ObjectRef
 from quorate.model.gate import gate
 from quorate.model.status.answers import Answer
@@ -74,6 +76,27 @@ def test_a_primary_on_a_newer_volume_is_no_source_unless_a_failover_explains_it(
         assert gate(database.evidence(), [deletion(1)])
         database.claims["data-db-0"]["metadata"]["creationTimestamp"] = EARLIER
         assert gate(database.evidence(), [deletion(1)]).allowed == allowed
+
+
+@pytest.mark.parametrize("spec", [ETCD, GALERA, runs("zookeeper:3.9")])
+@pytest.mark.parametrize(
+    ("ages", "allowed"),
+    [
+        pytest.param((90 * DAY, 20 * MINUTE, 20 * MINUTE), False, id="two volumes were lost"),
+        pytest.param((15 * MINUTE, 5 * MINUTE, 5 * MINUTE), False, id="soon after the installation"),
+        pytest.param((90 * DAY, 90 * DAY, 20 * MINUTE), True, id="one volume was lost"),
+        pytest.param((90 * DAY, 30 * DAY, 30 * DAY), True, id="scaled up long ago"),
+        pytest.param((DAY + 10 * MINUTE, DAY + 5 * MINUTE, DAY), True, id="started in turn"),
+    ],
+)
+def test_a_majority_on_new_volumes_is_no_source(spec: dict, ages: tuple[Duration, ...], allowed: bool) -> None:
+    database = Database(spec)
+    database.crash(database.pods[0], "Aborting")
+    for claim, age in zip(database.claims.values(), ages, strict=True):
+        claim["metadata"]["creationTimestamp"] = time_text(parse_time(NOW) - age)
+    decision = gate(database.evidence(), [deletion(0)])
+    assert decision.allowed == allowed
+    assert ("db-1 and db-2 may have started empty" in decision.reason) != allowed
 
 
 def test_a_primary_without_space_is_not_failed_over() -> None:

@@ -4,13 +4,14 @@ from collections.abc import Iterable, Sequence
 
 from quorate.kube import Obj
 from quorate.kube.budgets import is_healthy
-from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.clock import DAY, HOUR, MINUTE, Instant
 from quorate.kube.objects import containers_in, labels_of, name_of, namespace_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.application import Application
 from quorate.model.events import created_at
 from quorate.model.evidence import Evidence
 from quorate.model.logs.messages import LogMessage, messages_of
+from quorate.model.replication import majority
 from quorate.model.status.group import GroupStatus
 from quorate.model.workload import claims_of
 
@@ -23,6 +24,10 @@ SPLIT = ("split-brain", "cluster-ids-differ", "partitioned")
 """The problems of a group in which each side may have writes of its own."""
 CREATED_TOGETHER = MINUTE
 """PVCs whose ages differ by no more than this are taken to be of one installation."""
+STARTED_IN_TURN = HOUR
+"""Members that start one after the other get their PVCs within this time."""
+ESTABLISHED = 7 * DAY
+"""Who has worked on a PVC for this long would have noticed that data is missing."""
 
 
 def primaries_among(pods: Iterable[Obj], group: GroupStatus | None) -> dict[str, bool]:
@@ -89,11 +94,15 @@ class Copies:
     def may_have_started_empty(self, source: str, replica: str) -> bool:
         """Whether a member may have lost the data that its replica still has.
 
-        After a failover a newer PVC is ordinary. So it counts only where there is none, or their cluster IDs differ.
+        After a failover a newer PVC is ordinary. So it counts only where there is none, where their cluster IDs differ,
+        or where a majority has new PVCs, and so can have founded a group of its own.
         """
         ids = {self._cluster_id(source), self._cluster_id(replica)}
         if len(ids) == 1 and None not in ids:
             return False
+        newcomers = [name for name in self._members if self._is_newcomer(name, replica)]
+        if source in newcomers and len(newcomers) >= majority(len(self._members)):
+            return True
         has_other_id = any(message.kind == "other-cluster" for message in self._logged(replica))
         source_since = self._has_volume_since(source)
         replica_since = self._has_volume_since(replica)
@@ -101,6 +110,16 @@ class Copies:
         if has_other_id and self._application.has_replicas_to_promote:
             return newer_by >= -CREATED_TOGETHER  # Its data directory can also have been emptied in place.
         return newer_by > CREATED_TOGETHER and (has_other_id or self._application.has_replicas_to_promote)
+
+    def _is_newcomer(self, name: str, survivor: str) -> bool:
+        """Whether a member got its PVC recently, and not in one installation with a member that is out of sync."""
+        since = self._has_volume_since(name)
+        survivor_since = self._has_volume_since(survivor)
+        if since is None or survivor_since is None or self._members[survivor].in_sync:
+            return False
+        age = self._evidence.now - since
+        newer_by = since - survivor_since
+        return age < ESTABLISHED and newer_by > max(CREATED_TOGETHER, min(age, STARTED_IN_TURN))
 
     def _sources_by_answers(self, discarded: Sequence[str]) -> list[str]:
         group = self._group

@@ -93,7 +93,7 @@ phrases:
   meaning: 'its data belongs to another cluster, mostly as two members founded one each'
   advice: 'Find out which members have the data that counts. Remove cluster.initial_master_nodes once the cluster is there'
   steps:
-    rebuild: 'Let the others join with an empty data directory'
+    rebuild: 'If the data of the others counts, let this member join with an empty data directory'
   risk: 'keep the volumes of both until you know which data counts'
   examples: 'This node previously joined a cluster with UUID [a1B2] and is now trying to join a different cluster with UUID [c3D4]. This is forbidden'
 - kind: other-release

@@ -96,7 +96,7 @@ phrases:
   meaning: 'it belongs to another replica set of the same name: somebody initiated it on its own'
   advice: 'Find out which members have the data that counts'
   steps:
-    rebuild: 'Let the others start with an empty data directory, and add them to the replica set'
+    rebuild: 'If the data of the others counts, start this one with an empty data directory, and add it to the replica set'
   risk: 'keep the volumes of both until you know which data counts'
   examples: 'replica set IDs do not match, ours: 65f1c2a4; remote node''s: 66a0b913'
 - kind: not-a-member

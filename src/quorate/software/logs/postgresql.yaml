@@ -301,7 +301,7 @@ phrases:
   meaning: 'its data was not copied from the present primary: one of both was initialised again'
   advice: 'Find out which member has the data that counts'
   steps:
-    rebuild: 'Build the others again from it (with Patroni patronictl reinit)'
+    rebuild: 'If that is the primary, build this member again from it (with Patroni patronictl reinit)'
   risk: 'keep the volumes of both until you know which data counts'
   examples: ['FATAL:  database system identifier differs between the primary and standby', 'CRITICAL: system ID mismatch, node db-1 belongs to a different cluster: 7312 != 7455']
 - kind: other-release
