@@ -49,7 +49,17 @@ def test_a_server_is_stopped_only_if_its_volume_stays(policy: str, target: str, 
 
 @pytest.mark.parametrize(
     ("spec", "words"),
-    [(GALERA, "Reversing history"), (PATRONI, "find previous WAL record"), (runs("zookeeper:3.9"), "Leaders epoch")],
+    [
+        (GALERA, "Reversing history"),
+        (PATRONI, "find previous WAL record"),
+        (runs("zookeeper:3.9"), "Leaders epoch"),
+        (GALERA, "is greater than group seqno"),
+        (PATRONI, "either data checksums"),
+        (PATRONI, "forked off"),
+        (PATRONI, "ahead of the WAL flush position"),
+        (runs("mariadb:11.8"), "requested to start from GTID"),
+        (runs("mysql:8.4"), "position > file size"),
+    ],
 )
 @pytest.mark.parametrize("policy", ["Parallel", "OrderedReady"])
 def test_the_volume_of_a_member_that_is_ahead_is_copied(spec: dict, words: str, policy: str, tmp_path: Path) -> None:
@@ -63,6 +73,13 @@ def test_the_volume_of_a_member_that_is_ahead_is_copied(spec: dict, words: str, 
 def test_what_a_primary_logged_as_a_replica_is_history(tmp_path: Path) -> None:
     database = Database(PATRONI, primary=1)
     database.logs["db-1", "main"] = f"{example('WAL stream: ERROR:  requested WAL segment')}\n" * 3
+    assert database.first(tmp_path, "sts/db") is None
+
+
+@pytest.mark.parametrize("words", ["WAL stream: ERROR:  requested WAL segment", "streaming: ERROR:  replication slot"])
+def test_a_promotion_ends_the_complaints_of_a_replica_whatever_its_label_says(words: str, tmp_path: Path) -> None:
+    database = Database(PATRONI, primary=0)
+    database.logs["db-1", "main"] = f"{example(words)}\n" * 3 + "LOG:  selected new timeline ID: 2\n"
     assert database.first(tmp_path, "sts/db") is None
 
 

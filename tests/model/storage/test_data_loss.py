@@ -49,7 +49,7 @@ def test_deletions_count_together() -> None:
     assert not gate(evidence, [deletion(0), deletion(1)])
 
 
-@pytest.mark.parametrize("line", [phrase.examples[0] for phrase in built_in() if phrase.ahead])
+@pytest.mark.parametrize("line", [line for phrase in built_in() if phrase.ahead for line in phrase.examples])
 def test_a_member_that_is_ahead_keeps_its_pod_and_its_volume(line: str) -> None:
     database = Database(GALERA)
     database.crash(database.pods[0], "Aborting")

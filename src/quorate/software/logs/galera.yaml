@@ -39,6 +39,14 @@ phrases:
   advice: 'Give all members of one cluster the same wsrep_cluster_name. If they are two clusters, correct the addresses in wsrep_cluster_address of the other one'
   examples: "[Note] WSREP: handshake failed, my group: 'shop', peer group: 'test'"
 - kind: left-behind
+  pattern: 'Local state seqno \(\d+\) is greater than group seqno'
+  over: 'Synchronized with group'
+  ahead: true
+  meaning: 'it has newer data than the cluster, which was bootstrapped from a stale member'
+  advice: 'Snapshot or copy its volume at once: it has the only copy of the newest writes. Stop the writes of clients, and let the owner of the data decide whether to bootstrap from that copy'
+  risk: 'do not remove grastate.dat, as its log suggests: the next start would overwrite the newest writes'
+  examples: '[ERROR] WSREP: Local state seqno (1399488) is greater than group seqno (10068): states diverged. Aborting to avoid potential data loss. Remove ''/var/lib/mysql//grastate.dat'' file and restart if you wish to continue. (FATAL)'
+- kind: left-behind
   pattern: 'Reversing history: \d+ -> \d+'
   over: 'Synchronized with group'
   ahead: true

@@ -187,6 +187,17 @@ phrases:
   pattern: 'SSL connection error: (?:.{0,30}wrong version number|unknown error number|socket layer receive error)'
   examples: "OperationalError: (2026, 'SSL connection error: wrong version number')"
 - kind: left-behind
+  pattern: 'connecting (?:slave|replica) requested to start from GTID \S+ which is not in the|Client requested (?:source|master) to start replication from (?:position > file size|impossible position)'
+  over: 'receiver thread .*connected to source|Slave I/O thread: connected to master'
+  ahead: true
+  meaning: 'it asks for a position that its source has never reached, so it may have transactions that the source lacks'
+  advice: 'Copy its volume first: it may have the only copy of them. Find out whether the source has crashed, was restored or was behind when it took over, and let the owner of the data decide which copy counts'
+  risk: 'do not just begin at the newest log of the source: their data would differ'
+  examples:
+  - "[ERROR] Slave I/O: Got fatal error 1236 from master when reading data from binary log: 'Error: connecting slave requested to start from GTID 0-1-900, which is not in the master's binlog', Internal MariaDB error code: 1236"
+  - "[ERROR] [MY-013114] [Repl] Replica I/O for channel '': Got fatal error 1236 from source when reading data from binary log: 'Client requested source to start replication from position > file size', Error_code: MY-013114"
+  - "[ERROR] Slave I/O: Got fatal error 1236 from master when reading data from binary log: 'Client requested master to start replication from impossible position; the first event 'mysql-bin.000001' at 784321388'"
+- kind: left-behind
   pattern: 'Got fatal error 1236 from (?:source|master) when reading data from binary log|binary logs containing GTIDs that the (?:slave|replica) requires'
   over: 'receiver thread .*connected to source|Slave I/O thread: connected to master'
   meaning: 'its source no longer has the binary log that this copy needs next, so it stays behind for good'

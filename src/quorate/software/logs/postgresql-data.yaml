@@ -62,9 +62,9 @@ phrases:
 - kind: invalid-setting
   pattern: 'target server needs to use either data checksums or "(?P<variable>wal_log_hints) = on"'
   meaning: 'pg_rewind cannot bring back the old primary: its data has no checksums, and wal_log_hints is off'
-  advice: 'Set wal_log_hints = on for the next time'
-  steps:
-    rebuild: 'Build this member again from the new primary (with Patroni patronictl reinit)'
+  over: 'started streaming WAL from primary|pg_rewind: Done'
+  ahead: true
+  advice: 'Copy its volumes, also that of the WAL: it may have writes that the new primary never got. Compare the data of both, and let its owner decide. It follows again only after a new base backup, which discards those writes. Set wal_log_hints = on for the next time'
   examples: 'pg_rewind: fatal: target server needs to use either data checksums or "wal_log_hints = on"'
 - kind: invalid-setting
   pattern: 'syntax error in file "{file}" line'

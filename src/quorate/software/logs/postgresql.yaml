@@ -252,23 +252,26 @@ phrases:
   examples: 'ERROR:  requested WAL segment 000000010000000000000005 has already been removed'
 - kind: left-behind
   pattern: ': +ERROR: +requested WAL segment {file} has already been removed'
-  over: 'started streaming WAL from primary'
+  over: 'started streaming WAL from primary|selected new timeline ID'
   meaning: 'its primary no longer has the write-ahead log that this copy needs next, so it stays behind for good'
   advice: 'Let the primary keep more write-ahead log (a replication slot, or wal_keep_size)'
   steps:
     rebuild: 'Build the copy again from its primary (pg_basebackup; with Patroni patronictl reinit), and let clients read from the primary until then'
   examples: 'FATAL:  could not receive data from WAL stream: ERROR:  requested WAL segment 0000000100000A2F000000D1 has already been removed'
 - kind: left-behind
-  pattern: 'requested starting point \S+ on timeline \d+ is not in this server''s history|requested timeline \d+ (?:is not a child of this server''s history|does not contain minimum recovery point)|highest timeline \d+ of the primary is behind recovery timeline'
+  pattern: 'requested starting point \S+ on timeline \d+ is not in this server''s history|requested timeline \d+ (?:is not a child of this server''s history|does not contain minimum recovery point)|highest timeline \d+ of the primary is behind recovery timeline|new timeline \d+ forked off current database system timeline \d+ before current recovery point|WAL stream: +ERROR: +requested starting point \S+ is ahead of the WAL flush position'
   over: 'started streaming WAL from primary'
   meaning: 'after a takeover it has writes that the new primary never had, so it cannot follow that one'
   advice: 'Copy its volume, and let the owner of the data decide whether those writes are needed. It follows again only after pg_rewind or a new base backup, and both discard them'
   ahead: true
   risk: 'writes that only this member has are gone then: keep a copy of its volume if they may matter'
-  examples: 'FATAL:  requested timeline 7 is not a child of this server''s history'
+  examples:
+  - 'FATAL:  requested timeline 7 is not a child of this server''s history'
+  - 'LOG:  new timeline 2 forked off current database system timeline 1 before current recovery point 0/F0000A0'
+  - 'FATAL:  could not receive data from WAL stream: ERROR:  requested starting point 0/6000000 is ahead of the WAL flush position of this server 0/50006E0'
 - kind: left-behind
   pattern: 'replication slot "{name}" does not exist|can no longer get changes from replication slot "{name}"|invalidating (?:obsolete )?(?:replication )?slot "{name}"'
-  over: 'started streaming WAL from primary'
+  over: 'started streaming WAL from primary|selected new timeline ID'
   meaning: 'the replication slot that it reads from is gone or no longer valid'
   advice: 'Create the slot again on the primary'
   steps:
