@@ -106,6 +106,13 @@ def test_no_operation_takes_down_a_member_that_the_quorum_needs(operation: Opera
     assert "Go ahead" not in advice.title and not shell_lines(advice.steps)
 
 
+def test_every_rebuild_begins_with_a_copy_of_the_volume() -> None:
+    database = Database(ETCD)
+    database.crash(database.pods[0])
+    title = printed(database, Fix("Look", proposals=(ProposedStep("rebuild", "Go ahead"),))).title
+    assert title.index("snapshot or copy its volume") < title.index("Look. Go ahead")
+
+
 def test_a_crashed_pod_may_be_restarted() -> None:
     database = Database(ETCD)
     database.crash(database.pods[0])

@@ -35,6 +35,7 @@ from quorate.model.storage.copies import Copies
 from quorate.model.wording import join_words
 
 WAIT_FOR_THE_GROUP = "Resolve that first, then diagnose again"
+KEEP_A_COPY = "Before you discard any data, snapshot or copy its volume: it may have writes that the others lack"
 
 
 def with_proposals(case: Case, finding: Hypothesis, advice: Fix) -> Fix:
@@ -66,13 +67,17 @@ def _with_proposal(case: Case, pods: Sequence[PodState], proposal: ProposedStep,
         return _preceded(advice, refusal) if proposal.operation == "rebuild" else _continued(advice, refusal)
     if proposal.operation == "rebuild" and case.application is not None:
         sources = Copies(case.evidence, case.application).sources_for(names)
-        order = ", one at a time" if len(names) > 1 else ""
-        advice = _preceded(
-            advice, f"Keep the data of {join_words(sources)}, and change only {join_words(names)}{order}"
-        )
+        advice = _preceded(advice, _precautions(sources, names))
     if decision.reason not in advice.risk:
         advice = replace(advice, risk="; ".join(filter(None, (advice.risk, decision.reason))))
     return replace(_continued(advice, proposal.text), steps=(*advice.steps, *actions))
+
+
+def _precautions(sources: Sequence[str], rebuilt: Sequence[str]) -> str:
+    """Return what precedes every rebuild. No list of phrases finds every member that is ahead, so a copy is kept."""
+    order = ", one at a time" if len(rebuilt) > 1 else ""
+    scope = f"Keep the data of {join_words(sources)}, and change only {join_words(rebuilt)}{order}"
+    return f"{scope}. {KEEP_A_COPY}"
 
 
 def _is_among(action: Manual, others: Sequence[Action]) -> bool:
