@@ -6,11 +6,14 @@ from tests.diagnose.small_cluster import EARLIER, NOW, runs
 
 from quorate.kube.clock import DAY, MINUTE, Duration
 from quorate.kube.times import parse_time, time_text
-from quorate.model.fix import Delete, Manual, ObjectRef
+from quorate.model.fix import Delete, Manual, ObjectRef, scale
 from quorate.model.gate import gate
 from quorate.model.status.answers import Answer
 from quorate.software.log_phrases import built_in
 from quorate.software.queries import MemberState
+
+DB = ObjectRef("StatefulSet", "shop", "db")
+NOT_SAVED = "Failed opening the RDB file dump.rdb (in server root dir /data) for saving: Read-only file system\n"
 
 
 def deletion(ordinal: int) -> Delete:
@@ -122,3 +125,44 @@ def test_a_pod_stays_while_it_keeps_the_only_copy_from_being_deleted() -> None:
     (volume,) = [obj for obj in database.objects if obj["kind"] == "PersistentVolume"]
     volume["spec"]["persistentVolumeReclaimPolicy"] = "Retain"
     assert gate(database.evidence(), [Delete(pod(0))])
+
+
+@pytest.mark.parametrize("source", ["emptyDir", "ephemeral"])
+def test_the_last_member_without_a_lasting_volume_is_not_scaled_away(source: str) -> None:
+    mounts = [{"name": "data", "mountPath": "/data"}]
+    spec = runs("redis:7.2", pod={"volumes": [{"name": "data", source: {}}]}, volumeMounts=mounts)
+    database = Database(spec, 1, volumes=())
+    database.crash(database.pods[0])
+    decision = gate(database.evidence(), [scale(DB, 0)])
+    assert not decision and "a scale-down deletes it" in decision.reason
+    assert "goes with the pod" in gate(database.evidence(), [Delete(pod(0))]).reason
+
+
+def test_members_without_volumes_may_be_scaled_down_while_others_keep_the_data() -> None:
+    database = Database(ETCD, 5, volumes=())
+    database.crash(database.pods[4])
+    assert gate(database.evidence(), [scale(DB, 4)])
+
+
+@pytest.mark.parametrize("line", [NOT_SAVED, "Write error saving DB on disk: No space left on device\n"])
+def test_a_running_server_that_cannot_save_keeps_its_pod(line: str) -> None:
+    database = Database(runs("redis:7.2"), 1)
+    database.logs["db-0", "main"] = line * 3
+    for action in (Delete(pod(0)), scale(DB, 0)):
+        decision = gate(database.evidence(), [action])
+        assert not decision and "db-0 cannot save its data" in decision.reason
+    database.crash(database.pods[0], line)
+    assert gate(database.evidence(), [Delete(pod(0))])
+
+
+def test_a_server_that_has_saved_again_may_be_restarted() -> None:
+    database = Database(runs("redis:7.2"), 1)
+    database.logs["db-0", "main"] = f"{NOT_SAVED}Background saving terminated with success\n"
+    assert gate(database.evidence(), [Delete(pod(0))])
+
+
+def test_a_replica_that_cannot_save_may_be_restarted_but_not_its_primary() -> None:
+    database = Database(runs("redis:7.2", command=["redis-server", "--replicaof", "db-0.db", "6379"]), 2, primary=0)
+    database.logs["db-0", "main"] = database.logs["db-1", "main"] = NOT_SAVED
+    assert not gate(database.evidence(), [Delete(pod(0))])
+    assert gate(database.evidence(), [Delete(pod(1))])

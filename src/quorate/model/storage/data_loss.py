@@ -5,22 +5,27 @@ from collections.abc import Iterator, Sequence
 
 from quorate.kube import Obj
 from quorate.kube.budgets import is_healthy
-from quorate.kube.objects import name_of, namespace_of, status_of
-from quorate.kube.pod import is_terminating, node_of
+from quorate.kube.objects import containers_in, name_of, namespace_of, status_of
+from quorate.kube.pod import container_statuses, is_terminating, node_of
 from quorate.model.application import Application, Decision
 from quorate.model.discovery import application_of
 from quorate.model.disruption import Disruption, disruptions_in
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Action, Delete, Manual, ObjectRef, Patch, changes_template, value_at
+from quorate.model.logs.messages import has_ended, messages_of
 from quorate.model.storage.copies import Copies, logged_by
 from quorate.model.upgrades.revisions import unsupported_successor
 from quorate.model.wording import join_words
 from quorate.model.workload import claims_of
+from quorate.software.entry import catalogue
+from quorate.software.servers import runs_one_of
 
 NO_OTHER_COPY = Decision(
     False, "no other member is known to have all of the data", "Copy the volume, and find such a member, or a backup"
 )
 COMPARE_FIRST = "Copy its volume first, and let the owner of the data decide which copy counts"
+CANNOT_WRITE = ("read-only-files", "disk-full", "disk-fails")
+"""The kinds of log messages by which a server says that its volume takes no writes."""
 
 
 def decisions(evidence: Evidence, actions: Sequence[Action]) -> Iterator[Decision]:
@@ -36,7 +41,10 @@ def decisions(evidence: Evidence, actions: Sequence[Action]) -> Iterator[Decisio
     for disruption in disruptions_in(evidence, actions):
         for stopped in disruption.pods:
             yield from _released_claims(evidence, stopped)
-            if not _is_scale_down(disruption):  # To stop a member is the way to keep its data as it is.
+            yield from _unsaved_writes(evidence, stopped)
+            if _is_scale_down(disruption):  # To stop a member is the way to keep the data on its PVC as it is.
+                yield from _last_copy_in_pod(evidence, stopped, disruption.pods)
+            else:
                 yield may_restart(evidence, stopped)
         if not any(map(changes_template, actions)):  # Otherwise the template that was held back is replaced.
             yield from _unsupported_versions(evidence, disruption)
@@ -136,6 +144,43 @@ def _released_claims(evidence: Evidence, pod: Obj) -> Iterator[Decision]:
             yield Decision(False, reason, "Set the reclaim policy of its volume to Retain first")
 
 
+def _last_copy_in_pod(evidence: Evidence, pod: Obj, stopped: Sequence[Obj]) -> Iterator[Decision]:
+    """Without lasting volumes, the data stays only while some member does."""
+    application = application_of(evidence, pod) if node_of(pod) else None
+    if application is None or not application.holds_data or application.has_volumes:
+        return
+    with_data = {member.name for member in application.members if not member.arbiter}
+    holders = {name_of(one) for member, one in application.pods.items() if member in with_data}
+    if name_of(pod) in holders and holders <= set(map(name_of, stopped)):
+        reason = f"the data of {name_of(pod)} is on no volume that outlives the pod, and a scale-down deletes it"
+        yield Decision(False, reason, "Copy the data out of the pod first, and work on that copy")
+
+
+def _unsaved_writes(evidence: Evidence, pod: Obj) -> Iterator[Decision]:
+    """A server that keeps its data in memory takes the newest writes with it if it cannot save them."""
+    if not _fails_to_save(evidence, pod):
+        return
+    application = application_of(evidence, pod)
+    if application is None or not application.holds_data:
+        return
+    name = name_of(pod)
+    copies = Copies(evidence, application)
+    if copies.is_primary(name) or not copies.sources_for([name]):
+        reason = f"{name} cannot save its data, and a restart loses what was written since the last save"
+        yield Decision(False, reason, "First copy the data from the running server, or let a replica take over")
+
+
+def _fails_to_save(evidence: Evidence, pod: Obj) -> bool:
+    running = {status.get("name") for status in container_statuses(pod) if "running" in (status.get("state") or {})}
+    in_memory = [entry for entry in catalogue().values() if entry.storage.save]
+    for container in containers_in(pod["spec"]):
+        if container["name"] in running and any(runs_one_of(container, entry.images) for entry in in_memory):
+            messages = messages_of(evidence, pod, container["name"])
+            if any(message.kind in CANNOT_WRITE and not has_ended(message, evidence.now) for message in messages):
+                return True
+    return False
+
+
 def _is_scale_down(disruption: Disruption) -> bool:
     action = disruption.action
     return isinstance(action, Patch) and value_at(action.body, ("spec", "replicas")) is not None
@@ -148,9 +193,11 @@ def may_restart(evidence: Evidence, pod: Obj) -> Decision:
         return Decision(True)
     name = name_of(pod)
     if application.is_single:
-        has_empty_dir = any("emptyDir" in volume for volume in pod["spec"].get("volumes") or ())
-        if has_empty_dir and not application.has_volumes:
+        sources = {source for volume in pod["spec"].get("volumes") or () for source in volume}
+        if "emptyDir" in sources and not application.has_volumes:
             return Decision(True, f"{name} has no PVC: the data in its emptyDir goes with the pod")
+        if "ephemeral" in sources and not application.has_volumes:
+            return Decision(True, f"{name} has no lasting PVC: the data in its ephemeral volume goes with the pod")
         return Decision(True)
     copies = Copies(evidence, application)
     if copies.is_ahead(name):

@@ -110,6 +110,7 @@ phrases:
   examples: ['ClientClosedError: The client is closed', 'redis: client is closed', 'Error: Connection is closed.']
 - kind: read-only-files
   pattern: '(?:Failed opening|Can''t open|Error (?:opening|writing)|Write error).{0,120}: Read-only file system'
+  over: 'Background saving terminated with success'
   meaning: 'the volume of its data is mounted read-only, as after an error of its disk'
   advice: 'Look at the kernel messages of the node (dmesg) and at the storage behind the volume'
   steps:
