@@ -169,6 +169,8 @@ class Replication(Section):
     """New data goes to the available members, so that writes need no others."""
     independent: bool = False
     """Each member serves without copying data from the others, so that a Ready pod has nothing to catch up with."""
+    gossips: bool = False
+    """Although the members are independent, an empty one gets the data of the others."""
     zone_aware_if: Pattern = ""
     """Replicas are spread over zones."""
     waits_for_all: bool = False

@@ -13,6 +13,7 @@ from quorate.software.log_phrases import built_in
 from quorate.software.queries import MemberState
 
 DB = ObjectRef("StatefulSet", "shop", "db")
+REDIS_CLUSTER = runs("redis:7.2", command=["redis-server", "--cluster-enabled", "yes"])
 NOT_SAVED = "Failed opening the RDB file dump.rdb (in server root dir /data) for saving: Read-only file system\n"
 
 
@@ -166,3 +167,26 @@ def test_a_replica_that_cannot_save_may_be_restarted_but_not_its_primary() -> No
     database.logs["db-0", "main"] = database.logs["db-1", "main"] = NOT_SAVED
     assert not gate(database.evidence(), [Delete(pod(0))])
     assert gate(database.evidence(), [Delete(pod(1))])
+
+
+@pytest.mark.parametrize(
+    ("spec", "replicas", "failing", "allowed"),
+    [
+        pytest.param(REDIS_CLUSTER, 3, [0], False, id="shards without replicas"),
+        pytest.param(REDIS_CLUSTER, 6, [0], True, id="a shard with a replica"),
+        pytest.param(REDIS_CLUSTER, 6, [0, 3], False, id="perhaps both members of a shard"),
+        pytest.param(runs("prom/prometheus:v3.5.0"), 2, [0], False, id="independent replicas"),
+        pytest.param(runs("prom/alertmanager:v0.28.1"), 2, [0], True, id="replicas that gossip"),
+        pytest.param(ETCD, 2, [0], False, id="no quorum of two"),
+        pytest.param(ETCD, 4, [0, 1], False, id="no quorum of four"),
+        pytest.param(ETCD, 5, [0, 1], True, id="a quorum of five"),
+        pytest.param(GALERA, 2, [0], True, id="a quorum that shrinks"),
+    ],
+)
+def test_ready_peers_count_only_if_they_can_give_the_data_back(
+    spec: dict, replicas: int, failing: list[int], allowed: bool
+) -> None:
+    database = Database(spec, replicas)
+    for ordinal in failing:
+        database.crash(database.pods[ordinal])
+    assert gate(database.evidence(), [deletion(0)]).allowed == allowed

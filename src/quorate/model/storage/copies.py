@@ -11,7 +11,7 @@ from quorate.model.application import Application
 from quorate.model.events import created_at
 from quorate.model.evidence import Evidence
 from quorate.model.logs.messages import LogMessage, messages_of
-from quorate.model.replication import majority
+from quorate.model.replication import majority, shards_of
 from quorate.model.status.group import GroupStatus
 from quorate.model.workload import claims_of
 
@@ -80,14 +80,16 @@ class Copies:
 
     def sources_for(self, discarded: Sequence[str]) -> list[str]:
         """Return the members from which these could copy all data again; none unless the evidence shows one."""
-        if not self._group.is_replicated or self._application.rules.replication_factor == 1:
+        if not self._copies_from_peers:
             return []
         if any(member.state for member in self._group.members):
             return self._sources_by_answers(discarded)
         serving = [name for name in self._members if name not in discarded and self._has_good_copy(name)]
+        if not self._have_every_part(serving):
+            return []
         if primaries := [name for name in serving if self.is_primary(name)]:
             return primaries
-        is_enough = 2 * len(serving) >= len(self._members)
+        is_enough = 2 * len(serving) >= len(self._members) and self._has_quorum_without(discarded)
         needs_primary = bool(self._roles) or self._application.has_replicas_to_promote
         return serving if is_enough and not needs_primary else []
 
@@ -110,6 +112,31 @@ class Copies:
         if has_other_id and self._application.has_replicas_to_promote:
             return newer_by >= -CREATED_TOGETHER  # Its data directory can also have been emptied in place.
         return newer_by > CREATED_TOGETHER and (has_other_id or self._application.has_replicas_to_promote)
+
+    @property
+    def _copies_from_peers(self) -> bool:
+        replication = self._application.software.replication
+        if replication.independent and not replication.gossips:
+            return False
+        return self._group.is_replicated and self._replication_factor != 1
+
+    @property
+    def _replication_factor(self) -> int:
+        """How many members have each part of the data at least; 0 if each has all of it."""
+        rules = self._application.rules
+        if rules.shards:
+            return min(map(len, shards_of(len(self._members), rules.shards)))
+        return rules.replication_factor
+
+    def _have_every_part(self, serving: Sequence[str]) -> bool:
+        """Which members share a part is not known, so fewer must be missing than have each part."""
+        missing = [name for name, one in self._members.items() if name not in serving and not one.member.arbiter]
+        return not self._replication_factor or len(missing) < self._replication_factor
+
+    def _has_quorum_without(self, discarded: Sequence[str]) -> bool:
+        """Without a quorum a group admits no member, and the others need not have its last writes."""
+        application = self._application
+        return application.rules.shrinks or len(application.up.difference(discarded)) >= application.needed
 
     def _is_newcomer(self, name: str, survivor: str) -> bool:
         """Whether a member got its PVC recently, and not in one installation with a member that is out of sync."""

@@ -5,6 +5,7 @@ recognise:
 replication:
   needed: one
   independent: true
+  gossips: true
   synchronous: false
 failover:
   votes: one
