@@ -10,8 +10,8 @@ from quorate.model.measurements import VolumeStats
 
 SERVER = runs(
     "postgres:17",
-    pod={"volumes": [{"name": "scratch", "emptyDir": {}}]},
-    volumeMounts=[{"name": "scratch", "mountPath": "/scratch"}],
+    pod={"volumes": [{"name": "scratch", "emptyDir": {}}, {"name": "sorts", "emptyDir": {}}]},
+    volumeMounts=[{"name": "scratch", "mountPath": "/scratch"}, {"name": "sorts", "mountPath": "/data/base/pgsql_tmp"}],
 )
 FULL = VolumeStats(used=100, available=0, capacity=100)
 EMPTY = VolumeStats(used=10, available=90, capacity=100)
@@ -44,6 +44,14 @@ def expanded(error: str, volumes: tuple[str, ...], **stats: VolumeStats) -> set[
         ('PANIC:  could not write to file "pg_wal/xlogtemp.66"', ("data", "wal"), {"wal"}),
         ('PANIC:  could not write to file "pg_wal/xlogtemp.66"', ("data",), {"data"}),
         ('ERROR:  could not extend file "base/1/2"', ("wal", "data"), {"data"}),
+        ('ERROR:  could not write to file "base/pgsql_tmp/pgsql_tmp412.0"', ("data",), set()),
+        ("cp: error writing '/backup/wal/5'", ("data",), set()),
+        ("tar: /backup/all.tar", ("data",), set()),
+        ("POST /api/orders", ("data",), {"data"}),
+        ("ERROR Unable to write to stream /opt/server.log for appender\njava.io.IOException", ("data",), set()),
+        ("ERROR Error while appending in dir /logs/a\njava.io.IOException", ("data", "logs"), {"logs"}),
+        ("a.LogException: Error writing /opt/a.log\n\tat a.B.c(B.java:1)\nCaused by: a.IOException", ("data",), set()),
+        ("INFO Reading file /etc/server.conf\njava.io.IOException", ("data",), {"data"}),
     ],
 )
 def test_the_message_and_the_mounts_choose_the_volume(error: str, volumes: tuple[str, ...], expected: set[str]) -> None:

@@ -1,5 +1,7 @@
 """Which volume a "no space" message is about. An expansion cannot be undone, so a PVC is named only if it is known."""
 
+import posixpath
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 
 from quorate.diagnose.pods.files import mount_at
@@ -8,7 +10,9 @@ from quorate.kube.objects import namespace_of
 from quorate.kube.pod import claim_names
 from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import Evidence
-from quorate.model.logs.messages import LogMessage
+from quorate.model.logs.lines import LogLine
+from quorate.model.logs.messages import LogMessage, is_request, log_of
+from quorate.model.storage.directories import is_within
 
 FULL = 0.8
 """The used share of bytes or inodes from which a volume can be the reason: some servers stop at a watermark of 85 %."""
@@ -21,7 +25,12 @@ _PATH = lazy_regex(r"""(?:^|(?<=[\s'"`(=]))/[\w.@#+-]+(?:/[\w.@#+-]+)*""")
 _NO_DATA = lazy_regex(r"\.(?:go|py|js|rb|rs|php|java|cc?|cpp|h|sh)$|/s?bin/")
 """Paths that say who reports the error."""
 _SYSTEM = lazy_regex(r"^/(?:tmp|var|run|home|root|opt|usr|etc)(?:/|$)")
-"""Outside of the mounts, any other path may be that of a request."""
+"""Outside of the mounts, any other path may be that of a request, unless the words around it show a file."""
+_BEFORE_FILE = lazy_regex(
+    r"""(?i)\b(?:writ\w+|open\w*|creat\w+|mkdir|file|dir|directory|stream|device)(?: to)?:? ['"`]?$"""
+)
+_AFTER_FILE = lazy_regex(r"""(?i)^['"`]?(?:: | \()no space left""")
+_EXCEPTION = lazy_regex(r"^(?:Caused by: )?[\w.$]+(?:Exception|Error)\b")
 _WAL = lazy_regex(r"(?i)(?<!rene)(?<!dra)wal(?![a-z])|write-ahead|xlog")
 """As in "pgwal" and "db-1-wal", but not in "renewal" or "wallet"."""
 
@@ -48,7 +57,7 @@ def full_volume(evidence: Evidence, pod: Obj, container: Obj, message: LogMessag
         )
     volumes = _volumes_by_path(pod, container)
     claims = {path: name for path, volume in volumes.items() if (name := _claim_of(volume))}
-    if path := _written_path(pod, container, message):
+    if path := _written_path(evidence, pod, container, message):
         mount = mount_at(pod["spec"], container, path)
         if mount is None or mount[0] not in claims:
             return _outside_of_claims(path, mount) if claims or mount else None
@@ -88,14 +97,55 @@ def _wal_claims(claims: dict[str, str]) -> list[str]:
     return list(dict.fromkeys(name for path, name in claims.items() if _WAL.search(f"{path} {name}")))
 
 
-def _written_path(pod: Obj, container: Obj, message: LogMessage) -> str | None:
+def _written_path(evidence: Evidence, pod: Obj, container: Obj, message: LogMessage) -> str | None:
     """Return the absolute path that could not be written: of a copy's two, the last."""
     if not container.get("volumeMounts"):
         return None
     if file := message.named("file"):
-        return file if file.startswith("/") else None
-    paths = [path for path in _PATH.findall(message.text) if not _NO_DATA.search(path)]
-    return next((p for p in reversed(paths) if mount_at(pod["spec"], container, p) or _SYSTEM.match(p)), None)
+        return file if file.startswith("/") else _in_nested_mount(file, _volumes_by_path(pod, container))
+    for text in _lines_of_error(log_of(evidence, pod, container["name"]), message):
+        if files := _files_in(text, pod, container):
+            return files[-1]
+    return None
+
+
+def _in_nested_mount(file: str, mounts: Collection[str]) -> str | None:
+    """Return the absolute path of a relative file, if one of its folders is a mount within another one."""
+    nested = [path for path in mounts if any(is_within(path, other) for other in mounts if other != path)]
+    file = folder = posixpath.normpath(file)
+    while folder := posixpath.dirname(folder):
+        for path in nested:
+            if path.rstrip("/").endswith(f"/{folder}"):
+                return posixpath.join(path, posixpath.relpath(file, folder))
+    return None
+
+
+def _lines_of_error(log: Sequence[LogLine], message: LogMessage) -> Iterator[str]:
+    """Yield the message, and for an exception also those that it has caused and the error that reports them."""
+    yield message.text
+    lines = [line for line in log if not line.is_frame]
+    index = max((i for i, line in enumerate(lines) if line.text == message.text), default=0)
+    while index > 0 and _EXCEPTION.match(lines[index].text):
+        is_cause = lines[index].text.startswith("Caused by")
+        index -= 1
+        above = lines[index]
+        is_report = above.level in ("fatal", "error", "warning") and not _EXCEPTION.match(above.text)
+        if not (is_cause or is_report):
+            return
+        yield above.text
+
+
+def _files_in(text: str, pod: Obj, container: Obj) -> list[str]:
+    """Return the paths in a line that can be those of a written file."""
+    files = []
+    for found in _PATH.finditer(text):
+        path = found[0]
+        is_known = mount_at(pod["spec"], container, path) or _SYSTEM.match(path)
+        is_called_file = _BEFORE_FILE.search(text[: found.start()])
+        has_failed = _AFTER_FILE.match(text[found.end() :]) and not is_request(text)
+        if (is_known or is_called_file or has_failed) and not _NO_DATA.search(path):
+            files.append(path)
+    return files
 
 
 def _outside_of_claims(path: str, mount: tuple[str, Obj] | None) -> FullVolume:
