@@ -126,3 +126,13 @@ def test_a_replicated_group_is_restarted_by_a_guarded_rollout(replicas: int, pro
     for advice in (Fix("Look", (restart(DB),)), Fix("Look", proposals=(ProposedStep("restart", "Go ahead"),))):
         steps = printed(Database(ETCD, replicas), advice).steps
         assert shell_lines(steps) == (f"{program} rollout restart statefulset/db -n shop",)
+
+
+@pytest.mark.parametrize(
+    ("image", "words", "is_cache"),
+    [("postgres:17", "could not resize shared memory", False), ("redis:7.2", "OOM command not allowed", True)],
+)
+def test_only_a_cache_is_warned_of_eviction_policies(image: str, words: str, is_cache: bool, tmp_path: Path) -> None:
+    database = Database(runs(image), 1)
+    database.logs["db-0", "main"] = f"{example(words)}\n" * 6
+    assert ("eviction policy" in advice_of(database, tmp_path).risk) == is_cache

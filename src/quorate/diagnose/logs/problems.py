@@ -266,8 +266,8 @@ class LoggedProblem:
     def advice(self, summary: str, *commands: Step, risk: str = "") -> Fix:
         """Return the advice that the phrase has for exactly this message, or else this one."""
         phrase, names_ = self.message.phrase, self.message.names
-        if phrase.advice:
-            summary, risk = phrase.with_names(phrase.advice, names_), phrase.with_names(phrase.risk, names_) or risk
+        summary = phrase.with_names(phrase.advice, names_) or summary
+        risk = phrase.with_names(phrase.risk, names_) or risk
         if phrase.command:
             commands = (Command.from_template(phrase.command).filled(names_),)
         return Fix(summary, commands, risk, proposals=self.proposals)

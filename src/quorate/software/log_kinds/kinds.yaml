@@ -114,9 +114,6 @@ full:
   fix: >-
     Let it hold more, by its limit and the memory or disk below it, and find out what fills it: keys that never expire,
     messages that no client consumes, old indices
-  risk: >-
-    what was only in its memory is gone after a restart. An eviction policy is for mere caches: it deletes queues and
-    sessions, too
 certificate:
   meaning: a certificate has expired, or has the wrong name or an unknown authority
   about: call

@@ -24,9 +24,11 @@ phrases:
 - kind: full
   pattern: 'MISCONF (?:Redis|Valkey|Errors)'
   meaning: 'it cannot write its data to disk, and refuses writes until it can'
+  risk: 'what was only in its memory is gone after a restart'
   examples: 'MISCONF Redis is configured to save RDB snapshots, but it''s currently unable to persist to disk.'
 - kind: full
   pattern: "command not allowed when used memory > 'maxmemory'" # redis-py 5.2.1 cuts off the code OOM
+  risk: 'what was only in its memory is gone after a restart. An eviction policy is for mere caches: it deletes queues and sessions, too'
   examples: ["OOM command not allowed when used memory > 'maxmemory'.", "command not allowed when used memory > 'maxmemory'."]
 - kind: no-leader
   pattern: 'CLUSTERDOWN (?!Hash slot not served)|MASTERDOWN Link with MASTER is down|No master found for|All sentinels are unreachable'
@@ -85,6 +87,7 @@ phrases:
   examples: 'Sorry, the cluster configuration file nodes.conf is already used by a different Redis Cluster node.'
 - kind: full
   pattern: 'background save (?:error|terminated by signal)|Can.t save in background: fork: Cannot allocate memory'
+  risk: 'what was only in its memory is gone after a restart'
   examples: '# Can''t save in background: fork: Cannot allocate memory'
 - kind: tls-mismatch
   pattern: 'Protocol error, got "\\x15"|SSL_connect failed'
