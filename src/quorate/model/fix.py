@@ -318,6 +318,7 @@ class Fix:
     written    when `audit --fix` writes it into manifests. Applying some does what manifests do not show
     values     its edits as values of the chart that renders their objects; None if no chart does, or none were looked for
     proposals  of a cause of `diagnose`, before the gate has decided on them
+    step_sentences  those of the title that only describe its steps, and so are withheld with them
     """
 
     title: str
@@ -329,6 +330,7 @@ class Fix:
     written: Literal["always", "if named", "never"] = "always"
     values: ChartValues | None = None
     proposals: tuple[ProposedStep, ...] = ()
+    step_sentences: tuple[str, ...] = ()
 
     @property
     def actions(self) -> tuple[Action, ...]:

@@ -12,7 +12,7 @@ from tests.disruptive_prose import instructions_in
 from quorate.diagnose.advice.following import advised
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Hypothesis, Strength
-from quorate.model.fix import Fix, ObjectRef, ProposedStep, restart
+from quorate.model.fix import Fix, ObjectRef, ProposedStep, restart, set_env
 from quorate.model.kubectl import shell_lines
 from quorate.software.log_phrases import built_in
 from quorate.software.operations import Operation
@@ -136,3 +136,15 @@ def test_only_a_cache_is_warned_of_eviction_policies(image: str, words: str, is_
     database = Database(runs(image), 1)
     database.logs["db-0", "main"] = f"{example(words)}\n" * 6
     assert ("eviction policy" in advice_of(database, tmp_path).risk) == is_cache
+
+
+@pytest.mark.parametrize("is_last_copy", [False, True])
+def test_the_sentence_of_a_refused_deletion_is_withheld_with_it(is_last_copy: bool) -> None:
+    database = Database(ETCD, 1, podManagementPolicy="OrderedReady")
+    database.crash(database.pods[0])
+    if is_last_copy:
+        database.claims["data-db-0"]["metadata"]["deletionTimestamp"] = EARLIER
+    (workload,) = database.evidence().list("statefulsets.apps")
+    advice = printed(database, Fix("Set it", (set_env(workload, "main", {"A": "b"}),)))
+    assert advice.withheld == is_last_copy
+    assert ("Then delete the blocking pod" in advice.title) != is_last_copy

@@ -8,7 +8,14 @@ from functools import lru_cache
 
 from quorate.diagnose.advice.proposals import refusal_text, with_proposals
 from quorate.diagnose.advice.source import advise_at_source
-from quorate.diagnose.advice.steps import changed_container, corrects_template, is_complete, logs_first, withheld
+from quorate.diagnose.advice.steps import (
+    changed_container,
+    corrects_template,
+    is_complete,
+    logs_first,
+    with_step_sentence,
+    withheld,
+)
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.rollouts import KINDS_WITH_REVISIONS, blocking_pods, replaceable_pods, with_rollback
@@ -150,8 +157,9 @@ def _with_deletion(case: Case, advice: Fix) -> Fix:
             return advice
         blocking = [pod for pod in blocking if pod.stage == "unready"]
     if blocking:
-        title += f". Then delete the blocking pod: {case.label} does not replace one that is not ready"
-    return replace(advice, title=title, steps=logs_first((*advice.steps, *(case.delete_pod(p.name) for p in blocking))))
+        sentence = f"Then delete the blocking pod: {case.label} does not replace one that is not ready"
+        advice = with_step_sentence(advice, sentence)
+    return replace(advice, steps=logs_first((*advice.steps, *(case.delete_pod(p.name) for p in blocking))))
 
 
 def _with_later_deletion(advice: Fix, pods: Iterable[PodState], text: str) -> Fix:
@@ -336,8 +344,7 @@ def _with_broken_first(case: Case, advice: Fix, changes: list[Patch]) -> Fix:
     alternatives = ([c for c in changes if not is_complete(c)], [c for c in changes if is_complete(c)])
     lines: dict[Step, Step] = {group[0]: Chain((before, *group, *after)) for group in alternatives if group}
     return replace(
-        advice,
-        title=f"{advice.title}. The command replaces {names(broken)} first: {why}",
+        with_step_sentence(advice, f"The command replaces {names(broken)} first: {why}"),
         steps=tuple(lines.get(step, step) for step in advice.steps if step in lines or step not in changes),
         risk="the others then restart, one after the other. If the command ends early, the updateStrategy stays OnDelete",
         remedies=remedies,

@@ -46,7 +46,15 @@ def is_complete(step: Step) -> bool:
 def withheld(advice: Fix, why: str) -> Fix:
     """Return the advice with only its read-only commands: half of a fix may do harm, too."""
     shown = tuple(step for step in advice.steps if isinstance(step, Command))
-    return replace(advice, title=f"{advice.title}. {why}", steps=shown, remedies=(), withheld=True)
+    title = advice.title
+    for sentence in advice.step_sentences:
+        title = title.replace(f". {sentence}", "")
+    return replace(advice, title=f"{title}. {why}", steps=shown, remedies=(), withheld=True, step_sentences=())
+
+
+def with_step_sentence(advice: Fix, sentence: str) -> Fix:
+    """Return the advice with a further sentence that describes its steps, and is withheld with them."""
+    return replace(advice, title=f"{advice.title}. {sentence}", step_sentences=(*advice.step_sentences, sentence))
 
 
 def logs_first(steps: Iterable[Step]) -> tuple[Step, ...]:
