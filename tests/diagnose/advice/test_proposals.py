@@ -11,6 +11,7 @@ from tests.disruptive_prose import instructions_in
 
 from quorate.diagnose.advice.following import advised
 from quorate.diagnose.case import Case
+from quorate.diagnose.engine import diagnose
 from quorate.diagnose.hypothesis import Hypothesis, Strength
 from quorate.model.fix import Fix, ObjectRef, ProposedStep, restart, set_env
 from quorate.model.kubectl import shell_lines
@@ -148,3 +149,21 @@ def test_the_sentence_of_a_refused_deletion_is_withheld_with_it(is_last_copy: bo
     advice = printed(database, Fix("Set it", (set_env(workload, "main", {"A": "b"}),)))
     assert advice.withheld == is_last_copy
     assert ("Then delete the blocking pod" in advice.title) != is_last_copy
+
+
+def test_a_member_that_sees_its_peer_stop_is_no_client_to_restart(tmp_path: Path) -> None:
+    database = Database(runs("rabbitmq:4.2.5"))
+    database.logs["db-0", "main"] = "[info] <0.401.0> node 'rabbit@db-2.db' down: connection_closed\n" * 6
+    assert database.first(tmp_path, "sts/db") is None
+
+
+@pytest.mark.parametrize("is_degraded", [False, True])
+def test_a_stale_client_gets_no_restart_command_while_another_member_fails(is_degraded: bool) -> None:
+    database = Database(runs("shop/worker:1"))
+    database.logs["db-0", "main"] = f"{example('nats: connection closed')}\n" * 6
+    if is_degraded:
+        database.pods[2]["status"] = {"phase": "Pending"}
+    evidence = database.evidence()
+    findings = diagnose(evidence, evidence.list("statefulsets.apps")[0]).findings
+    (stale,) = [finding for finding in findings if finding.cause == "connection-stale"]
+    assert any("rollout restart" in line for line in shell_lines(stale.advice.steps)) != is_degraded

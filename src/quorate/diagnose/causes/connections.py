@@ -49,9 +49,12 @@ def connection_stale(case: Case) -> Hypothesis | None:
         was_away = problem.kind == "connection-gone" and (problem.message.at or case.now) < back + 30 * SECOND
         if server.unhealthy_pods or not server.ready or was_away:
             return None
+    # The update of a StatefulSet would wait for a member that fails for another reason.
+    others_fail = any(pod.label not in problem.labels for pod in fault.client.unhealthy_pods)
+    restart = () if others_fail and fault.client.kind == "StatefulSet" else fault.restart
     fix = Fix(
         fault.fill(fault.kind.fix),
-        fault.restart or (problem.log_command,),
+        restart or (problem.log_command,),
         proposals=proposals_of(fault.kind.steps, fault.client.ref),
     )
     because = f"{server.label} is ready" if server is not None else ""

@@ -28,8 +28,8 @@ phrases:
   pattern: 'JetStream stream .* recovery error|Error recovering (?:stream|consumer)'
   examples: 'JetStream stream ''$G > ORDERS'' recovery error'
 - kind: connection-gone
-  pattern: 'nats: connection closed|CONNECTION_CLOSED'
-  examples: 'publish orders.created: nats: connection closed'
+  pattern: 'nats: connection closed|(?-i:CONNECTION_CLOSED)' # Erlang programs log it in lower case when a peer stops
+  examples: ['publish orders.created: nats: connection closed', 'NatsError: CONNECTION_CLOSED']
 - kind: no-leader
   pattern: 'JetStream (?:has not established contact with a) meta leader'
   over: 'new metadata leader'
