@@ -24,6 +24,8 @@ pytestmark = pytest.mark.skipif(not hasattr(os, "fork"), reason="needs fork")
 Killed = Callable[..., bool]
 ROOT = Path(__file__).parents[2]
 NEVER = 10**6
+TAKEOVER = 1
+"""The writes by which a resume or an abort takes the change over."""
 EVERYWHERE = bool(os.environ.get("QUORATE_KILL_EVERYWHERE"))
 
 
@@ -85,15 +87,17 @@ def test_resize(cluster: Cluster, killed: Killed) -> None:
     kept = ("pod/db-0", "pod/db-1", "pvc/data-db-0", "pvc/data-db-1")
     before = uids(cluster, *kept)
     assert killed(1, "resize", "sts/db", "--storage", "2Gi")
+    assert killed(TAKEOVER, "resize", "resume", "sts/db")
     kills = 0
     while get(cluster, "configmap/quorate-change-db"):
-        kills += killed(1, "resize", "resume", "sts/db")
+        kills += killed(TAKEOVER + 1, "resize", "resume", "sts/db")
+        assert kills < 30
     assert kills >= 7
     check_set(cluster, size="2Gi")
     for writes in range(1, kills + 1) if EVERYWHERE else (6,):
         assert killed(writes, "resize", "sts/db", "--storage", f"{2 + writes}Gi")
         # An abort first notes that it is one.
-        kills_until_the_end(killed, 2, "resize", "abort", "sts/db")
+        kills_until_the_end(killed, TAKEOVER + 2, "resize", "abort", "sts/db")
         check_set(cluster, size="2Gi")
     assert uids(cluster, *kept) == before
 
@@ -105,16 +109,16 @@ def test_rollout(cluster: Cluster, killed: Killed) -> None:
     assert get(cluster, "statefulset/db")["spec"]["updateStrategy"] == {"type": "OnDelete"}
     assert not killed(NEVER, "rollout", "pause", "sts/db")
     assert get(cluster, "statefulset/db")["spec"]["updateStrategy"]["rollingUpdate"] == {"partition": FROZEN}
-    kills_until_the_end(killed, 2, "rollout", "abort", "sts/db")
+    kills_until_the_end(killed, TAKEOVER + 2, "rollout", "abort", "sts/db")
     check_set(cluster)
     assert uids(cluster, "pod/db-1") == leader
     assert killed(1, *begin, "db:2")
-    kills = kills_until_the_end(killed, 2, "rollout", "promote", "sts/db")
+    kills = kills_until_the_end(killed, TAKEOVER + 2, "rollout", "promote", "sts/db")
     assert kills >= 9
     check_set(cluster, image="db:2")
     for writes in range(1, kills + 1) if EVERYWHERE else ():
         assert killed(writes, *begin, "db:3")
-        kills_until_the_end(killed, 2, "rollout", "abort", "sts/db")
+        kills_until_the_end(killed, TAKEOVER + 2, "rollout", "abort", "sts/db")
         check_set(cluster, image="db:2")
     assert uids(cluster, "pvc/data-db-0", "pvc/data-db-1") == claims
 

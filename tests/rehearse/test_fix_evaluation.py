@@ -111,6 +111,7 @@ def test_servers_and_those_that_watch_them_are_each_spread_and_protected(etcd, r
         container |= {
             "image": "redis:8",
             "command": ["sh", "-c", f"{command} # sentinel monitor m cache-0.cache 6379 2"],
+            "ports": [{"containerPort": 26379 if command == "redis-sentinel" else 6379}],
         }
         del container["readinessProbe"]
     evaluation = rehearse([*servers, *watchers], "node-drain", "node-crash", prove=True).fix_evaluation

@@ -365,6 +365,7 @@ def test_the_rest_of_a_node_selector_is_kept(etcd) -> None:
 )
 def test_the_probe_asks_the_server_s_own_question(etcd, image: str, ports, expected) -> None:
     etcd.without_probe().container.update(image=image, ports=ports)
+    etcd.service["spec"]["ports"] = []
     probe = snippet(proposed(etcd, "readiness").fix.edits[0])["spec"]["template"]["spec"]["containers"][0][
         "readinessProbe"
     ]

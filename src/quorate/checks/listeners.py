@@ -11,10 +11,10 @@ from quorate.software.configuration import Text, configuration_of, has_pattern, 
 from quorate.software.entry import Listener
 
 
-def listener_doubt(workload: Workload, listener: Listener) -> str | None:
+def listener_doubt(workload: Workload, listener: Listener, *, only_settings: bool = False) -> str | None:
     """Return why a plain connection to the listener's port may fail, in words; None if the manifests give no reason.
 
-    It never quotes a value, which may be from a Secret.
+    It never quotes a value, which may be from a Secret. With `only_settings`, a declared port is no reason.
     """
     texts = _server_texts(workload)
     settings = list(_port_settings(texts, listener))
@@ -30,7 +30,7 @@ def listener_doubt(workload: Workload, listener: Listener) -> str | None:
     if where := _found(texts, listener.other_port_if):
         return f"a setting in {where} changes the default port"
     declared = _declared_ports(workload) - set(listener.other_ports)
-    if declared and listener.port not in declared:
+    if declared and listener.port not in declared and not only_settings:
         return f"the manifests declare port {join_words(map(str, sorted(declared)))}"
     return None
 

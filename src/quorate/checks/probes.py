@@ -110,13 +110,16 @@ def probe_hazard(workload: Workload, application: Application) -> str | None:
     return None
 
 
-def connection_doubt(workload: Workload, application: Application) -> str | None:
-    """Return why the usual probe, or a script that connects like it, may not reach the server; else None."""
+def connection_doubt(workload: Workload, application: Application, *, only_settings: bool = False) -> str | None:
+    """Return why the usual probe, or a script that connects like it, may not reach the server; else None.
+
+    `only_settings` is for scripts that do no harm at a wrong port, so that a mere hint at one does not withhold them.
+    """
     known = _known_probe(workload, application)
     listener = known and _listener_of(known)
     if not known or not listener or _port_of(known) not in (None, listener.port):
         return None
-    doubt = listener_doubt(workload, listener)
+    doubt = listener_doubt(workload, listener, only_settings=only_settings)
     return doubt and f"the usual probe ({_described(known)}) expects port {listener.port} without TLS, but {doubt}"
 
 

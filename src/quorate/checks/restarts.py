@@ -48,7 +48,7 @@ def add_switchover(workload: Workload, application: Application) -> Fix | None:
         return None
     if workload.kind != "StatefulSet" or all(m.arbiter for m in application.members if m.workload is workload):
         return None
-    if connection_doubt(workload, application):
+    if connection_doubt(workload, application, only_settings=True):
         return None
     pre_stop = {"exec": {"command": ["timeout", str(HOOK_SECONDS), "sh", "-c", hook.script]}}
     edits = [edit_container(workload.obj, container["name"], {"lifecycle": {"preStop": pre_stop}})]
@@ -106,7 +106,7 @@ def add_guard(workload: Workload, application: Application) -> Fix | None:
         return None
     if data is None or service is None or workload.replicas < 2 or not application.has_data_in(workload):
         return None
-    if connection_doubt(workload, application):
+    if connection_doubt(workload, application, only_settings=True):
         return None
     hosts = [f"{workload.pod_name(ordinal)}.{name_of(service)}" for ordinal in workload.ordinals]
     waiting = {

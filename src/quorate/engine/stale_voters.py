@@ -15,7 +15,7 @@ from quorate.model.wording import plural
 
 EFFECTS = (NO_TOLERANCE, "no-failover")
 """The blockers that stale voters cause."""
-NOTE = "if a member comes back under a new ID, the others are told to forget its old one, one at a time"
+NOTE = "if a member comes back under a new ID, quorate removes its old ID from the others, one at a time"
 
 
 def can_forget(status: GroupStatus) -> bool:
