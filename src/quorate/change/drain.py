@@ -363,9 +363,9 @@ class Drain:
         groups = GroupReader(self.writer, self.members)
         while True:
             result = run_steps(self._decide, self.read_nodes, self.writer, on_event, groups)
-            if isinstance(result, Done) or not (
-                self._acting and isinstance(self._steps[self._acting], SwitchOver | Act)
-            ):
+            if isinstance(result, Done) or self._acting is None:
+                return result
+            if not isinstance(self._steps[self._acting], SwitchOver | Act):
                 return result
             self._steps[self._acting] = result  # A failed request to the members stops only its group.
 

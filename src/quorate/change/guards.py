@@ -240,7 +240,7 @@ def choose_volumes(view: SetView, obj: Obj, wanted: Sequence[tuple[str, str, str
 
 
 def check_hidden_files(obj: Obj, added: Sequence[Obj]) -> None:
-    """Raise RefusedError if one of these volumes, which begin empty, would be mounted over a folder of a lasting one."""
+    """Raise RefusedError if a new, empty volume would be mounted over a folder of a lasting one."""
     containers = {container["name"]: container for container in obj["spec"]["template"]["spec"]["containers"]}
     for volume in added:
         for mount in mounts_of(obj, containers[volume["container"]]):
@@ -248,7 +248,8 @@ def check_hidden_files(obj: Obj, added: Sequence[Obj]) -> None:
                 raise RefusedError(
                     f"{volume['path']} is on the volume {mount.volume}. The new volume begins empty, and would hide "
                     "the files there: none are copied.",
-                    f"Choose a path outside {mount.path}. If the folder has no files, add --ignore-problem {HIDDEN_FILES}",
+                    f"Choose a path outside {mount.path}. "
+                    f"If the folder has no files, add --ignore-problem {HIDDEN_FILES}",
                 )
 
 

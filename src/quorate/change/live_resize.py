@@ -118,9 +118,8 @@ def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
         if not claims_only and not options.ignore_cordons:
             check_drains(view, nodes)
         first = change.ask_first(options, pods=moves or None) if added or moves else FirstAnswers()
-        check_group(
-            view, first.group, options.ignore_problem, first=next(iter(view.members.values()), None) if added else None
-        )
+        lowest = next(iter(view.members.values()), None)
+        check_group(view, first.group, options.ignore_problem, first=lowest if added else None)
         of_move, about_move = _plan_move(change, move, first.group, nodes) if moves else ({}, [])
     except RefusedError as error:
         return change.end("refused", str(error))

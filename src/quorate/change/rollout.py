@@ -674,7 +674,7 @@ def _migrated(view: SetView, change: Change, container: str) -> list[int]:
 
 
 def _record_first_pods(view: SetView, obj: Obj, change: Change) -> Do | None:
-    """Return the write by which an abort knows that an updated pod was replaced; None if it need not know of a further one."""
+    """Return the write by which an abort knows that an updated pod was replaced; None if none is due."""
     updated = {view.members[i]: uid_of(view.pods[i]) for i in updated_members(view, change)}
     if updated.keys() <= change.first.keys() or not restores_pods(view, change) or not refused_downgrades(obj, change):
         return None

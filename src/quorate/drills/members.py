@@ -274,7 +274,7 @@ class Members:
         return f"{volume}/{name_of(pod)}" if self.spec.loses_host_name else volume
 
     def _without_added_volumes(self, pod: Obj, volume: str) -> str:
-        """Return the identity of the data before further volumes were mounted. In a drill the data may have moved to them."""
+        """Return the identity of the data before further volumes were mounted. In a drill it may have moved there."""
         return volume
 
     def allow_other_volumes(self) -> None:

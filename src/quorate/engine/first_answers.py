@@ -132,24 +132,24 @@ def _without_answers(status: GroupStatus, options: MemberOptions) -> Iterator[st
 
 
 def check_group(view: SetView, group: GroupView, ignored: Collection[str] = (), *, first: str | None = None) -> None:
-    """Raise RefusedError if the group has a problem that keeps every pod from being restarted. Lag alone passes with time.
+    """Raise RefusedError if the group has a problem that keeps every pod from being restarted.
 
-    `first` is the name of the pod that has to go first, if the change has no choice.
+    Lag alone passes with time. `first` is the name of the pod that has to go first, if the change has no choice.
     """
     if (status := group.status) is None:
         return
     own = view.members.values()
     gate = Restarts(view, group, 0, pending=own, ignored=ignored)
-    blockers = [gate.blockers(member.name) for member in status.members if member.name in ([first] if first else own)]
+    may_go_first = [first] if first else own
+    blockers = [gate.blockers(member.name) for member in status.members if member.name in may_go_first]
     has_problem = status.unknowns or any(problem.id not in ignored for problem in status.problems)
     is_lagging = any(member.is_behind for member in status.members) and not has_problem
     if blockers and all(blockers) and not is_lagging:
         fewest = min(blockers, key=len)
         remediation = gate.remediation(fewest)
+        subject = f"{first} cannot" if first else f"no pod of {view.ref.argument} can"
         raise RefusedError(
-            f"{first} cannot be restarted safely now:"
-            if first
-            else f"no pod of {view.ref.argument} can be restarted safely now:",
+            f"{subject} be restarted safely now:",
             *dict.fromkeys(blocker.text for blocker in fewest),
             remediation[0].upper() + remediation[1:],
         )

@@ -113,13 +113,10 @@ class Restarts:
         ids = dict.fromkeys((*self.ignored, *(blocker.id for blocker in blockers)))
         if self.group.status is None:
             return see
-        if ids.keys() - {
-            *IGNORABLE,
-            UNKNOWN_STATE,
-        }:  # Readiness hides such faults, so --no-exec would add a second one.
-            return (
-                f"{see}; if it does not pass, run: {quorate('diagnose', self.view.ref.argument, n=self.view.namespace)}"
-            )
+        if ids.keys() - {*IGNORABLE, UNKNOWN_STATE}:
+            # Readiness hides such a fault, so --no-exec would take a second member down.
+            diagnose = quorate("diagnose", self.view.ref.argument, n=self.view.namespace)
+            return f"{see}; if it does not pass, run: {diagnose}"
         if UNKNOWN_STATE in ids:
             return f"{see}; if you know that all members are in sync, add --no-exec, which also skips the switchover"
         options = " ".join(f"--ignore-problem {id}" for id in ids)

@@ -1,8 +1,8 @@
 """Let members forget the voters that a restart has replaced.
 
-A Sentinel that starts with a new ID and address is a further voter to the others, which never forget the old one. So each
-restart raises the majority that a failover needs (https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/,
-"Adding or removing Sentinels").
+A Sentinel that starts with a new ID and address is a further voter to the others, which never forget the old one.
+So each restart raises the majority that a failover needs. See "Adding or removing Sentinels" in
+https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/.
 """
 
 from quorate.engine.steps import Act
@@ -27,7 +27,7 @@ def can_forget(status: GroupStatus) -> bool:
 def forget_stale_voters(status: GroupStatus) -> Act | None:
     """Return the step in which the next voter forgets those that are gone; None if none has to, or it is not safe now.
 
-    All members must be in sync. Otherwise a voter that seems gone may be one of them, and the majority would be too small.
+    All members must be in sync. Otherwise a voter that seems gone may be one of them, and must still count.
     """
     is_sound = all(member.in_sync and not member.gaps for member in status.members)
     has_other_problem = any(problem.id not in EFFECTS for problem in status.problems)

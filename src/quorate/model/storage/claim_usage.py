@@ -43,7 +43,7 @@ NEEDS = ("", "stopped", "scaled down", "finished")
 class Claim:
     """A PersistentVolumeClaim and its use.
 
-    users     the pods and unfinished clones that use it, or the workload whose next pod will: "Pod/db-0", "CronJob/report"
+    users     the pods and unfinished clones that use it, or the workload whose next pod will: "CronJob/report"
     owner     the workload that it belongs to, or did: "StatefulSet/db"; "" if that is not known
     member    the StatefulSet pod that it belongs to: "db-2"; "" for other PVCs
     idle      why the owner does not use it: "scaled down", "stopped", "set deleted", ...; "" if it does
